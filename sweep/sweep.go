@@ -10,6 +10,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/hazard/solver"
 	"molly/internal/decide"
 	"molly/internal/spec/admissible"
 	"molly/internal/spec/implies"
@@ -161,8 +162,9 @@ func (s *Sweep) scenarios(ctx context.Context, spec failure.Spec) *big.Int {
 // source returns the program whose inputs can be listed for other bounds.
 func (s *Sweep) source() *datalog.Program { return cmp.Or(s.options.Source, s.program) }
 
-// IsBound reports whether an error is a cancellation, a time limit or a limit on the program's
-// size.
+// IsBound reports whether an error is a cancellation, a time limit, a limit on the program's size,
+// or an external solver's own limit.
 func IsBound(err error) bool {
-	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) || decide.TooLarge(err)
+	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) ||
+		decide.TooLarge(err) || errors.Is(err, solver.ErrUnknown)
 }

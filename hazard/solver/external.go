@@ -110,7 +110,7 @@ func (c command) run(
 		proof, failure = readProof(proofFile)
 	}
 	if failure != nil {
-		return nil, "", fmt.Errorf("the SAT solver %q failed: %w", c[0], failure)
+		return nil, "", fmt.Errorf("the SAT solver %q %w: %w", c[0], ErrFailed, failure)
 	}
 	return model, proof, nil
 }
@@ -127,14 +127,19 @@ func dimacs(variables int, clauses [][]int) []byte {
 }
 
 // ErrUnknown means that an external solver gave up, for example at its own time limit.
-var ErrUnknown = errors.New(`gave up with "s UNKNOWN"`)
+var ErrUnknown = errors.New("gave up without an answer")
 
-// statusOfCode has the exit codes that are answers. Code 0 fits any status line.
-var statusOfCode = map[int]string{10: "SATISFIABLE", 20: "UNSATISFIABLE"}
+// ErrFailed means that an external solver could not run, or that its answer is invalid.
+var ErrFailed = errors.New("failed")
+
+// statusOfCode has the exit codes that are answers. Code 0 fits any status line, and 15 is that of
+// CryptoMiniSat at a limit.
+var statusOfCode = map[int]string{10: "SATISFIABLE", 15: "INDETERMINATE", 20: "UNSATISFIABLE"}
 
 // parseAnswer returns the model that a solver printed, or nil if the clauses are unsatisfiable.
 func parseAnswer(out string, code, variables int, clauses [][]int) ([]bool, error) {
 	model, status := make([]bool, variables), ""
+	atLimit := statusOfCode[code] == "INDETERMINATE"
 	for line := range strings.Lines(out) {
 		if rest, ok := strings.CutPrefix(line, "s "); ok {
 			status += strings.TrimSpace(rest)
@@ -144,13 +149,18 @@ func parseAnswer(out string, code, variables int, clauses [][]int) ([]bool, erro
 					model[l-1] = true
 				}
 			}
+		} else if strings.TrimSpace(line) == "c UNKNOWN" { // CaDiCaL prints no status line at a limit
+			atLimit = code == 0 || atLimit
 		}
+	}
+	if atLimit && (status == "" || status == "UNKNOWN") {
+		return nil, ErrUnknown
 	}
 	if meant := statusOfCode[code]; meant != "" && status != "" && status != meant {
 		return nil, fmt.Errorf(`its exit code %d means %s, but it printed "s %.40s"`, code, meant, status)
 	}
 	switch status {
-	case "UNKNOWN":
+	case "UNKNOWN", "INDETERMINATE":
 		return nil, ErrUnknown
 	case "UNSATISFIABLE":
 		return nil, nil

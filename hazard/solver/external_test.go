@@ -98,13 +98,38 @@ func TestCaDiCaL(t *testing.T) {
 	}
 }
 
+func TestExternalSolverAtItsLimit(t *testing.T) {
+	const variables = 200
+	clauses := threeSAT(rand.New(rand.NewPCG(1, 1)), variables)
+	for _, command := range [][]string{
+		{"sh", "-c", "echo s UNKNOWN"},
+		{"sh", "-c", "echo c UNKNOWN"},
+		{"sh", "-c", "echo s INDETERMINATE; exit 15"},
+		{"cadical", "-c", "1"},
+		{"cryptominisat5", "--maxconfl", "0"},
+	} {
+		t.Run(strings.Join(command, " "), func(t *testing.T) {
+			b, err := solver.External(command[0], command[1:]...)
+			if err != nil {
+				t.Skip(err)
+			}
+			_, _, err = b.Prove(t.Context(), variables, clauses, nil)
+			if !errors.Is(err, solver.ErrUnknown) || errors.Is(err, solver.ErrFailed) {
+				t.Errorf("got %v, want %v", err, solver.ErrUnknown)
+			}
+		})
+	}
+}
+
 func TestBrokenExternalSolver(t *testing.T) {
 	if _, err := exec.LookPath("sh"); err != nil {
 		t.Skip(err)
 	}
 	for script, want := range map[string]string{
 		"true":                                    "expected one line",
-		"echo s UNKNOWN":                          "gave up",
+		"echo c UNKNOWN; exit 1":                  "exit status 1",
+		"echo c UNKNOWN; exit 20":                 "expected one line",
+		"echo s UNSATISFIABLE; exit 15":           "exit code 15 means INDETERMINATE",
 		"echo s UNKNOWN; exit 20":                 "exit code 20 means UNSATISFIABLE",
 		"echo s UNSATISFIABLE; exit 10":           "exit code 10 means SATISFIABLE",
 		"echo s SATISFIABLE; echo v 1 0; exit 20": "exit code 20 means UNSATISFIABLE",
@@ -117,7 +142,7 @@ func TestBrokenExternalSolver(t *testing.T) {
 		if err == nil {
 			_, _, err = b.Prove(t.Context(), 1, [][]int{{1}}, nil)
 		}
-		if err == nil || !strings.Contains(err.Error(), want) {
+		if !errors.Is(err, solver.ErrFailed) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", script, err, want)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/hazard/solver"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
@@ -24,6 +25,11 @@ func (s *Summary) givenBounds(v *verify.Verdict, err error) {
 		return
 	}
 	s.Add(scope.Obstacle, "the search stopped: %s", v.Reason)
+	if errors.Is(err, solver.ErrFailed) { // the size of the spec is not to blame
+		s.sampled(v.Simulated, decide.Coverage{})
+		s.advise("fix the command of --solver, or omit that flag to use the built-in solver", "")
+		return
+	}
 	s.partial(v)
 	s.sampled(v.Simulated, decide.Coverage{})
 	s.largestRelation(scope.Obstacle, v.Simulated)
@@ -34,6 +40,9 @@ func (s *Summary) givenBounds(v *verify.Verdict, err error) {
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
 		s.advise("raise --timeout, or check shorter runs (--eot)", "")
+	}
+	if errors.Is(err, solver.ErrUnknown) {
+		s.advise("raise the solver's own limit, or check shorter runs (--eot)", "")
 	}
 	s.advise("check shorter runs (--eot) or fewer nodes; see molly help troubleshooting", "")
 }
