@@ -164,7 +164,8 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		}
 	}
 	if f.format == "latex" {
-		if err := text.SweepLaTeX(&e.Out, e.Subject(), plan.Options, result); err != nil {
+		write := func(w io.Writer) error { return text.SweepLaTeX(w, e.Subject(), plan.Options, result) }
+		if err := e.PrintLaTeX(write); err != nil {
 			return err
 		}
 	}

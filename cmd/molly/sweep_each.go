@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -51,7 +52,7 @@ func (t *tool) sweepEach(ctx context.Context, f *sweepFlags, files []string) err
 	case f.sources.json:
 		err = wire.Encode(&t.Out, document)
 	case f.format == "latex":
-		err = text.SweepTableLaTeX(&t.Out, specs, plan.Options)
+		err = t.PrintLaTeX(func(w io.Writer) error { return text.SweepTableLaTeX(w, specs, plan.Options) })
 	default:
 		err = text.SweepTable(&t.Out, t.style, specs, plan.Options)
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -190,7 +191,7 @@ func (f *toleranceFlags) print(t *tool, specs []toleranceSpec, complete bool, el
 	case "markdown":
 		return text.ToleranceMarkdown(&t.Out, tables)
 	case "latex":
-		return text.ToleranceLaTeX(&t.Out, tables)
+		return t.PrintLaTeX(func(w io.Writer) error { return text.ToleranceLaTeX(w, tables) })
 	}
 	return text.Tolerance(&t.Out, t.style, tables)
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode"
 
+	"molly/internal/base/latex"
 	"molly/viz/dot"
 	"molly/viz/internal/glyph"
 	"molly/viz/pdf"
@@ -103,8 +104,12 @@ func (f Format) TooLarge(s *scene.Scene) string {
 }
 
 // Lacks returns the characters of a scene that the format shows as boxes, because it uses the
-// bundled fonts. Converting text to outlines has that effect in every format.
+// bundled fonts. Converting text to outlines has that effect in every format. For TikZ text, they
+// are the characters that pdfLaTeX shows as codes.
 func (f Format) Lacks(s *scene.Scene, outlines bool) string {
+	if f.Name == "tikz" && !outlines {
+		return latex.Lacks(string(tikz.Write(s)))
+	}
 	if f.Name == "dot" || (!outlines && f.Name != "png" && f.Name != "pdf") {
 		return ""
 	}

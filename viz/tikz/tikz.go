@@ -40,7 +40,7 @@ func Write(s *scene.Scene) []byte {
 		}
 	}
 	var out bytes.Buffer
-	out.WriteString("% Needs \\usepackage{tikz}; characters beyond Latin, Greek and math need LuaLaTeX or XeLaTeX.\n")
+	out.WriteString(requirements(w.formulas, body.String()))
 	out.WriteString("\\providecommand\\mollychar[2]{\\ifdefined\\Umathcode #1\\else #2\\fi}%\n")
 	out.WriteString("\\providecommand\\mollytext[2]{\\setbox0\\hbox{#2}\\ifdim\\wd0>#1\\relax\\pgfmathparse{#1/\\the\\wd0}\\scalebox{\\pgfmathresult}[1]{\\box0}\\else\\box0\\fi}%\n")
 	if bytes.Contains(body.Bytes(), []byte(`\mollysymbol`)) {
@@ -57,10 +57,23 @@ func Write(s *scene.Scene) []byte {
 	return out.Bytes()
 }
 
+// requirements returns the first line of a file.
+func requirements(formulas []string, body string) string {
+	line := `% Needs \usepackage{tikz}`
+	for _, name := range latex.Packages(formulas) {
+		line += `\usepackage{` + name + "}"
+	}
+	if missing := latex.Lacks(body); missing != "" {
+		line += fmt.Sprintf("; the characters %.20q need LuaLaTeX or XeLaTeX", missing)
+	}
+	return line + ".\n"
+}
+
 type writer struct {
-	face    *scene.Typeface
-	names   map[scene.Colour]string
-	colours []scene.Colour
+	face     *scene.Typeface
+	names    map[scene.Colour]string
+	colours  []scene.Colour
+	formulas []string // the source of those written so far
 }
 
 func (w *writer) colour(c scene.Colour) string {
@@ -122,8 +135,13 @@ func (w *writer) text(out *bytes.Buffer, t scene.Text) {
 	width, source := w.face.Width(t.String, t.Size, t.Bold), escape(t.String)
 	if t.Formulas != "" {
 		parts := strings.Split(t.Formulas, "\x00")
-		for i := 0; i < len(parts); i += 2 {
-			parts[i] = escape(parts[i])
+		for i, part := range parts {
+			if i%2 == 0 {
+				parts[i] = escape(part)
+			} else {
+				parts[i] = latex.Formula(part)
+				w.formulas = append(w.formulas, part)
+			}
 		}
 		// Math is a little wider than its approximation, and labels have that much padding.
 		width, source = width+0.5*t.Size, strings.Join(parts, "$")
@@ -145,10 +163,6 @@ var special = map[rune]string{
 	'^': `\textasciicircum{}`, '~': `\textasciitilde{}`, '<': `\textless{}`, '>': `\textgreater{}`, '|': `\textbar{}`,
 	'"': `{\ttfamily\char34}`, '-': `{-}`, '`': "{`}", '\'': `{'}`, ',': `{,}`, '?': `{?}`, '!': `{!}`, ' ': `\ `,
 	'[': `{[}`, ']': `{]}`,
-	'→': `$\rightarrow$`, '←': `$\leftarrow$`, '≤': `$\leq$`, '≥': `$\geq$`, '≠': `$\neq$`, '×': `$\times$`, '¬': `$\neg$`,
-	'…': `\ldots{}`, '·': `$\cdot$`, '†': `\dag{}`, '–': `--`, '−': `$-$`, '•': `$\bullet$`, '↑': `$\uparrow$`,
-	'∨': `$\vee$`, '∧': `$\wedge$`, '\u00a0': `~`, '′': `$'$`,
-	'“': "``", '”': `''`, '»': `$\gg$`, '↓': `$\downarrow$`, 'Δ': `$\Delta$`, '∞': `$\infty$`,
 }
 
 // escape quotes a text so that TeX typesets it literally.
@@ -161,8 +175,10 @@ func escape(text string) string {
 			b.WriteString(written)
 		case r < ' ' || r == 0x7f:
 			fmt.Fprintf(&b, "U+%04X", r)
-		case r < 0x7f || (0xc0 <= r && r <= 0x17f):
+		case r < 0x7f:
 			b.WriteRune(r)
+		case latex.Text(r) != "":
+			b.WriteString(latex.Text(r))
 		case latex.Source(r) != "":
 			fmt.Fprintf(&b, `\mollysymbol{%c}{%s}`, r, latex.Source(r))
 		default:

@@ -75,29 +75,55 @@ func TestSymbolsAreTypeset(t *testing.T) {
 	}
 }
 
-// The output compiles with LaTeX, even with special characters in texts.
+// The output compiles with the packages that its first line names, whatever its texts contain.
 func TestCompiles(t *testing.T) {
 	tier.Slow(t, "runs LaTeX")
 	latex, err := exec.LookPath("pdflatex")
 	if err != nil {
 		t.Skip("no pdflatex here: that LaTeX reads the pictures is not tested")
 	}
-	folder := t.TempDir()
-	body := Write(picture(
-		`"`, `'quoted' "twice"`, "<b>&amp;</b>", `back\slash \n`, "", " ", "日本", "naïve", "😀", "a\nb", "\x1b", "%d $x$ {y} ~^_#&|", "[a], (b); c",
-		strings.Repeat("x", 500), "]]>", "--", "→≤†…×–¬", "ff fi ?`", "čžšł", symbols,
-	))
-	if err := os.WriteFile(filepath.Join(folder, "picture.tikz"), body, 0o666); err != nil {
-		t.Fatal(err)
+	var letters []rune
+	for r := rune(0x80); r < 0x400; r++ {
+		letters = append(letters, r)
 	}
-	const document = `\documentclass{article}\usepackage{tikz}\begin{document}\input{picture.tikz}\end{document}`
-	if err := os.WriteFile(filepath.Join(folder, "document.tex"), []byte(document), 0o666); err != nil {
-		t.Fatal(err)
+	for _, s := range []*scene.Scene{
+		picture(
+			`"`, `'quoted' "twice"`, "<b>&amp;</b>", `back\slash \n`, "", " ", "日本", "😀", "a\nb", "\x1b",
+			"%d $x$ {y} ~^_#&|", "[a], (b); c", strings.Repeat("x", 500), "]]>", "--", "→≤†…×–¬—‘’€\u2126",
+			"ff fi ?`", symbols, string(letters[:400]), string(letters[400:]),
+		),
+		withFormula(`Ω_ę + x₁₂ → \text{þ Ω 日} \in \mathbb{N}`),
+	} {
+		folder, body := t.TempDir(), Write(s)
+		first, _, _ := strings.Cut(string(body), "\n")
+		packages := regexp.MustCompile(`(\\usepackage\{\w+\})+`).FindString(first)
+		document := `\documentclass{article}` + packages + "\\begin{document}\n" + string(body) + `\end{document}`
+		if err := os.WriteFile(filepath.Join(folder, "document.tex"), []byte(document), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		cmd := exec.Command(latex, "-interaction=nonstopmode", "-halt-on-error", "-draftmode", "document.tex")
+		cmd.Dir = folder
+		if out, err := cmd.CombinedOutput(); err != nil {
+			t.Errorf("%v\n%s", err, out)
+		}
 	}
-	cmd := exec.Command(latex, "-interaction=nonstopmode", "-halt-on-error", "document.tex")
-	cmd.Dir = folder
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Errorf("%v\n%s", err, out)
+}
+
+func withFormula(source string) *scene.Scene {
+	s := picture("x")
+	s.Items[0].Shapes = []scene.Shape{scene.Text{String: "x", Formulas: "\x00" + source + "\x00", Size: 8}}
+	return s
+}
+
+func TestFirstLine(t *testing.T) {
+	for want, s := range map[string]*scene.Scene{
+		`\usepackage{tikz}.`:                                               picture(`ę þ Ω \text`),
+		`\usepackage{tikz}\usepackage{amssymb}.`:                           withFormula(`\textrm{x} \in \mathbb{N}`),
+		`\usepackage{tikz}; the characters "ħ日" need LuaLaTeX or XeLaTeX.`: picture("ħ日", "日"),
+	} {
+		if got, _, _ := strings.Cut(string(Write(s)), "\n"); got != "% Needs "+want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }
 

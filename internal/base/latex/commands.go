@@ -30,6 +30,24 @@ const (
 		longrightarrow hookrightarrow rightsquigarrow xrightarrow stackrel overset vartheta varrho`
 )
 
+// packages lists the commands above that LaTeX itself lacks.
+var packages = []struct{ name, commands string }{
+	{"amsmath", "text operatorname boldsymbol binom implies xrightarrow overset"},
+	{"amssymb", "mathbb mathfrak varnothing Box Diamond square checkmark leadsto rightsquigarrow"},
+}
+
+// Packages returns the packages that define the known commands of some formulas.
+func Packages(formulas []string) (names []string) {
+	tokens := token().FindAllString(strings.Join(formulas, " "), -1)
+	for _, p := range packages {
+		isUsed := func(command string) bool { return slices.Contains(tokens, `\`+command) }
+		if slices.ContainsFunc(strings.Fields(p.commands), isUsed) {
+			names = append(names, p.name)
+		}
+	}
+	return names
+}
+
 func listed(list, name string) bool { return slices.Contains(strings.Fields(list), name) }
 
 // symbol returns the text of a command without arguments.

@@ -26,10 +26,10 @@ var cellEscapes = strings.NewReplacer(
 	`\`, `\textbackslash{}`, "{", `\{`, "}", `\}`, "#", `\#`, "$", `\$`, "%", `\%`, "&", `\&`, "_", `\_`,
 	"^", `\textasciicircum{}`, "~", `\textasciitilde{}`, "<", `\textless{}`, ">", `\textgreater{}`,
 	"|", `\textbar{}`, `"`, `{\ttfamily\char34}`, "[", "{[}", "*", "{*}", "--", "-{}-{}",
-	"⟨", `$\langle$`, "⟩", `$\rangle$`, "≤", `$\leq$`, "−", "$-$", "–", "--", "×", `$\times$`,
-	"⁰", "$^0$", "¹", "$^1$", "²", "$^2$", "³", "$^3$", "⁴", "$^4$",
-	"⁵", "$^5$", "⁶", "$^6$", "⁷", "$^7$", "⁸", "$^8$", "⁹", "$^9$",
 )
+
+// escape quotes a text so that TeX typesets it literally.
+func escape(text string) string { return replaceNonASCII(cellEscapes.Replace(text), character) }
 
 // Scientific rewrites a number such as 2.60e33 as 2.60×10³³, which a table can typeset. It returns other text
 // unchanged.
@@ -62,7 +62,7 @@ func Notes(paragraphs []string) string {
 	var b strings.Builder
 	b.WriteString("{\\fontsize{7}{8.5}\\selectfont\\raggedright\\smallskip\n")
 	for _, text := range paragraphs {
-		escaped := strings.NewReplacer("/", `/\allowbreak{}`, "…", `\ldots{}`).Replace(cellEscapes.Replace(text))
+		escaped := strings.ReplaceAll(escape(text), "/", `/\allowbreak{}`)
 		fmt.Fprintf(&b, "%s\\par\n", escaped)
 	}
 	b.WriteString("}\n")
@@ -162,7 +162,7 @@ func (t Table) writeBlock(b *strings.Builder, columns []int) {
 	for row, cells := range t.Rows {
 		var line []string
 		for i, column := range columns {
-			cell := cellEscapes.Replace(cells[column])
+			cell := escape(cells[column])
 			if t.isFixed(row, column) {
 				cell = `\texttt{` + cell + "}"
 			}

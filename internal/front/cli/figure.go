@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"io"
 	"math"
 	"slices"
 	"strings"
@@ -109,7 +110,9 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 		return Usagef("%v", err)
 	}
 	for _, to := range targets {
-		if missing := to.Format.Lacks(s, f.letters); missing != "" {
+		if missing := to.Format.Lacks(s, f.letters); to.Format.Name == "tikz" && !f.letters {
+			t.warnOfLaTeX(shell.Quote(to.Path), missing)
+		} else if missing != "" {
 			t.Show(dedalus.Diagnostics{dedalus.Warned("missing-glyph",
 				"%s: the bundled fonts lack %.20q, so the figure shows character codes instead; SVG text uses the viewer's fonts",
 				shell.Quote(to.Path), missing)})
@@ -119,6 +122,25 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 		}
 	}
 	return nil
+}
+
+// PrintLaTeX prints the LaTeX source that write produces, and warns of characters that pdfLaTeX lacks.
+func (t *Tool) PrintLaTeX(write func(io.Writer) error) error {
+	var source strings.Builder
+	if err := write(&source); err != nil {
+		return err
+	}
+	t.Printf("%s", source.String())
+	t.warnOfLaTeX("--format latex", latex.Lacks(source.String()))
+	return nil
+}
+
+func (t *Tool) warnOfLaTeX(output, missing string) {
+	if missing != "" {
+		t.Show(dedalus.Diagnostics{dedalus.Warned("missing-glyph",
+			"%s: pdfLaTeX lacks %.20q and prints character codes instead; "+
+				"use LuaLaTeX or XeLaTeX with a font that has these characters", output, missing)})
+	}
 }
 
 // WarnMath warns about the formulas of an option's label that some target shows as source.
