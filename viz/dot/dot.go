@@ -1,5 +1,8 @@
-// Package dot writes a scene's graph for Graphviz, with its coordinates: neato -n2 -Tsvg keeps
-// them, and dot computes its own layout.
+// Package dot writes a scene for Graphviz, with its coordinates.
+//
+// A single lineage becomes an ordinary graph: dot computes its own layout, and neato -n2 keeps
+// that of the scene. In any other scene, positions have a meaning, such as a node and a round. Its
+// file therefore selects the layout engine nop2, which keeps them.
 package dot
 
 import (
@@ -13,77 +16,95 @@ import (
 	"molly/viz/scene"
 )
 
-// Write returns the scene's nodes and edges as a file.
-func Write(s *scene.Scene) []byte {
-	g := dot.NewGraph(dot.Directed)
-	g.Attr("bb", fmt.Sprintf("0,0,%s,%s", decimal.Format(s.W), decimal.Format(s.H)))
-	g.Attr("label", "")
-	g.Attr("splines", "true")
-	nodes := map[string]dot.Node{}
-	count := 0
-	for _, it := range s.Items {
-		if it.Node == nil {
-			continue
-		}
-		n := it.Node
-		count++
-		// The library sorts by ID.
-		d := g.Node(fmt.Sprintf("%08d", count))
-		nodes[n.ID] = d
-		d.Attr("label", escape(n.Label))
-		d.Attr("shape", n.Form)
-		var styles []string
-		if n.Form == "rounded" {
-			d.Attr("shape", "box")
-			styles = append(styles, n.Form)
-		}
-		if n.Style.Dash != nil {
-			styles = append(styles, "dashed")
-		}
-		if styles != nil {
-			d.Attr("style", strings.Join(styles, ","))
-		}
-		d.Attr("margin", "0")
-		d.Attr("width", inches(n.Box.Width()))
-		d.Attr("height", inches(n.Box.Height()))
-		d.Attr("fixedsize", "true")
-		d.Attr("fontsize", "9")
-		d.Attr("fontname", []string{"Helvetica", "Times", "Courier"}[s.Face.Family])
-		d.Attr("pos", point(n.Box.Centre(), s.H))
-		pen(d.AttributesMap, n.Style)
-		describe(d.AttributesMap, it)
-	}
-	for _, it := range s.Items {
-		if it.Edge == nil {
-			continue
-		}
-		e := it.Edge
-		d := g.Edge(nodes[e.From], nodes[e.To])
-		if e.Label != "" {
-			d.Attr("label", escape(e.Label))
-			d.Attr("fontsize", "8")
-		}
-		d.Attr("pos", spline(e, s.H))
-		if e.Arrow {
-			d.Attr("arrowsize", "0.6")
-		} else {
-			d.Attr("dir", "none")
-		}
-		pen(d.AttributesMap, e.Style)
-		if e.Style.Dash != nil {
-			d.Attr("style", "dashed")
-		}
-		describe(d.AttributesMap, it)
-	}
-	return []byte(g.String())
+type writer struct {
+	*scene.Scene
+	graph *dot.Graph
+	nodes map[string]dot.Node // by the scene's ID
+	count int                 // of the nodes so far
+	// movable is set if Graphviz may compute its own layout.
+	movable bool
+	stretch float64 // the factor of all vertical distances
 }
 
-// Graphviz decodes HTML entities in labels, and does not know Go's escapes such as \t and \u00a0.
-var escapes = strings.NewReplacer("&", "&amp;", `\`, `\\`, `"`, `\"`, "\n", `\n`)
+// Write returns the scene as a file.
+func Write(s *scene.Scene) []byte {
+	w := &writer{Scene: s, graph: dot.NewGraph(dot.Directed), nodes: map[string]dot.Node{}, stretch: 1}
+	w.graph.ID("molly_figure") // format.IsFigure recognizes the name
+	w.graph.Attr("splines", "true")
+	w.graph.Attr("outputorder", "edgesfirst")
+	if parts, ok := divide(s); ok {
+		w.writeGraph(parts)
+	} else {
+		w.writeFixed()
+	}
+	w.graph.Attr("bb", "0,0,"+w.point(scene.Point{X: s.W}))
+	// The library cannot write defaults, which let an author change all edges in one place.
+	defaults := fmt.Sprintf("{\n\tedge[arrowsize=%s];", decimal.Format(arrowLength/defaultArrowLength))
+	return []byte(strings.Replace(w.graph.String(), "{", defaults, 1))
+}
 
-// escape quotes a label so that Graphviz displays it unchanged. Control characters become spaces.
-func escape(text string) dot.Literal {
-	return dot.Literal(`"` + strings.Map(func(r rune) rune { return max(r, ' ') }, escapes.Replace(text)) + `"`)
+// newNode adds a node to the graph or one of its subgraphs.
+func (w *writer) newNode(g *dot.Graph, at scene.Point) dot.Node {
+	w.count++
+	n := g.Node(fmt.Sprintf("%08d", w.count)) // the library sorts by ID
+	n.Attr("pos", w.point(at))
+	return n
+}
+
+// node adds the node of an item. Its size is a minimum, so that it grows with another font.
+func (w *writer) node(g *dot.Graph, it scene.Item) dot.Node {
+	n := it.Node
+	d := w.newNode(g, n.Box.Centre())
+	w.nodes[n.ID] = d
+	switch texts, _ := w.splitTexts(it); {
+	case len(texts) == 0:
+		d.Attr("label", escape(n.Label))
+		w.font(d.AttributesMap, scene.Text{Size: 9})
+	case w.movable:
+		w.plainLabel(d.AttributesMap, placeLast(texts, n), decorations(it))
+	default:
+		w.label(d.AttributesMap, texts, decorations(it))
+	}
+	d.Attr("shape", n.Form)
+	var styles []string
+	if n.Form == "rounded" {
+		d.Attr("shape", "box")
+		styles = append(styles, n.Form)
+	}
+	if n.Style.Dash != nil {
+		styles = append(styles, dashes(n.Style))
+	}
+	for _, p := range shapesOf[scene.Path](it) {
+		if isBody(p, n) && p.Fill != 0 {
+			d.Attr("fillcolor", hex(p.Fill))
+			styles = append(styles, "filled")
+			break
+		}
+	}
+	if styles != nil {
+		d.Attr("style", strings.Join(styles, ","))
+	}
+	d.Attr("margin", "0.03,0")
+	d.Attr("width", inches(n.Box.Width()))
+	d.Attr("height", inches(n.Box.Height()*w.stretch))
+	if n.Form == "hexagon" { // Graphviz would fit the label's corners, and so double the size
+		d.Attr("fixedsize", "shape")
+	}
+	if n.Style.Colour == 0 && len(it.Shapes) > 0 {
+		d.Attr("penwidth", "0")
+	}
+	pen(d.AttributesMap, n.Style)
+	describe(d.AttributesMap, it)
+	return d
+}
+
+// textNode adds a node that has only a label.
+func (w *writer) textNode(g *dot.Graph, it scene.Item, texts ...scene.Text) dot.Node {
+	d := w.newNode(g, w.extent(texts).Centre())
+	d.Attr("shape", "plain")
+	w.label(d.AttributesMap, texts, nil)
+	describe(d.AttributesMap, it)
+	return d
 }
 
 // describe adds an item's tooltip and class.
@@ -98,47 +119,30 @@ func describe(a dot.AttributesMap, it scene.Item) {
 
 func pen(a dot.AttributesMap, p scene.Pen) {
 	if p.Colour != 0 {
-		r, g, b := p.Colour.Parts()
-		a.Attr("color", fmt.Sprintf("#%02x%02x%02x", r, g, b))
+		a.Attr("color", hex(p.Colour))
 		a.Attr("penwidth", decimal.Format(p.Width))
 	}
 }
 
-// arrowLength is the length of an arrowhead, in points.
-const arrowLength = 6
+// dashes returns the line style of Graphviz that is closest to a pen's.
+func dashes(p scene.Pen) string {
+	switch {
+	case len(p.Dash) == 0:
+		return "solid"
+	case len(p.Dash) > 1 && p.Dash[0] < p.Dash[1]:
+		return "dotted"
+	}
+	return "dashed"
+}
 
-// spline formats a route as a Graphviz spline of cubic curves.
-func spline(e *scene.Edge, height float64) string {
-	var points []scene.Point
-	for _, s := range e.Route.Steps {
-		switch s.Kind {
-		case scene.Move:
-			points = append(points[:0], s.To)
-		case scene.Line:
-			from := points[len(points)-1]
-			points = append(points, from.Between(s.To, 1.0/3), from.Between(s.To, 2.0/3), s.To)
-		case scene.Curve:
-			points = append(points, s.C1, s.C2, s.To)
-		}
-	}
-	var parts []string
-	if last := len(points) - 1; e.Arrow {
-		// The line ends where the arrowhead begins.
-		tip, from := points[last], points[last-1]
-		if far := from.Distance(tip); far > arrowLength {
-			points[last] = tip.Between(from, arrowLength/far)
-		}
-		parts = append(parts, "e,"+point(tip, height))
-	}
-	for _, p := range points {
-		parts = append(parts, point(p, height))
-	}
-	return strings.Join(parts, " ")
+func hex(c scene.Colour) string {
+	r, g, b := c.Parts()
+	return fmt.Sprintf("#%02x%02x%02x", r, g, b)
 }
 
 // point formats a point with y pointing up.
-func point(p scene.Point, height float64) string {
-	return decimal.Format(p.X) + "," + decimal.Format(height-p.Y)
+func (w *writer) point(p scene.Point) string {
+	return decimal.Format(p.X) + "," + decimal.Format((w.H-p.Y)*w.stretch)
 }
 
 func inches(points float64) string {

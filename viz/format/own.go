@@ -9,7 +9,8 @@ import (
 // These match the start of the text formats.
 var header = lazy.Regexp(`^(` +
 	`<svg xmlns="http://www.w3.org/2000/svg" width="[\d.]+pt" height="[\d.]+pt" viewBox="[\d. ]+" role="img" font-family="Liberation |` +
-	`digraph +\{\s+bb="[\d.,]+";label="";splines="true";|` +
+	`digraph molly_figure \{|` +
+	`digraph +\{\s+bb="[\d.,]+";label="";splines="true";|` + // earlier releases
 	`% Needs \\usepackage\{tikz\}.*\s+\\providecommand\\molly)`)
 
 // IsFigure reports whether the content of a file is a figure that Molly wrote, in any format.

@@ -203,7 +203,7 @@ func (d *diagram) edge(i, from, to int) scene.Item {
 	return scene.Item{
 		Class: class, Shapes: shapes,
 		Data: []scene.Attribute{{Name: "from", Value: id(to)}, {Name: "to", Value: id(from)}},
-		Edge: &scene.Edge{From: id(from), To: id(to), Route: route, Style: pen},
+		Edge: &scene.Edge{From: id(from), To: id(to), Route: route, Style: pen, Back: true},
 	}
 }
 

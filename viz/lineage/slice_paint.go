@@ -30,7 +30,7 @@ func (d *sliceDiagram) paint() *scene.Scene {
 			Class:  "edge " + strings.Fields(edgeNames[d.kinds[i]])[0],
 			Shapes: []scene.Shape{route.Drawn(pen), scene.Arrowhead(tail, tip, 0.5*d.size).Filled(pen.Colour)},
 			Data:   []scene.Attribute{{Name: "from", Value: id(e.To)}, {Name: "to", Value: id(e.From)}},
-			Edge:   &scene.Edge{From: id(e.From), To: id(e.To), Route: route, Style: pen},
+			Edge:   &scene.Edge{From: id(e.From), To: id(e.To), Route: route, Style: pen, Back: true},
 		})
 	}
 	for i := range d.Nodes {

@@ -43,6 +43,8 @@ type Edge struct {
 	Route    Path // a single subpath
 	Style    Pen
 	Arrow    bool
+	// Back marks a dependency. It leads from a conclusion to a premise, with the arrowhead at From.
+	Back bool
 }
 
 // Pen is the style of a stroke.

@@ -102,11 +102,7 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 	if f.width.Points > 0 {
 		s.Resolution = printResolution
 	}
-	written := s
-	if f.letters {
-		written = s.Outlined()
-	}
-	if err := format.Write(written, targets, &t.Out); err != nil {
+	if err := t.writeTargets(s, targets, f.letters); err != nil {
 		return Usagef("%v", err)
 	}
 	for _, to := range targets {
@@ -122,6 +118,25 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 		}
 	}
 	return nil
+}
+
+// writeTargets writes a scene, with its text as outlines if requested. Graphviz always needs the text.
+func (t *Tool) writeTargets(s *scene.Scene, targets []format.Target, outlines bool) error {
+	if !outlines {
+		return format.Write(s, targets, &t.Out)
+	}
+	var graphs, pictures []format.Target
+	for _, to := range targets {
+		if to.Format.Name == "dot" {
+			graphs = append(graphs, to)
+		} else {
+			pictures = append(pictures, to)
+		}
+	}
+	if err := format.Write(s.Outlined(), pictures, &t.Out); err != nil {
+		return err
+	}
+	return format.Write(s, graphs, &t.Out)
 }
 
 // PrintLaTeX prints the LaTeX source that write produces, and warns of characters that pdfLaTeX lacks.

@@ -323,7 +323,7 @@ func (c *canvas) edge(route scene.Path, e layered.Edge, kind edgeKind) scene.Ite
 	return scene.Item{
 		Class: "edge " + strings.Fields(edgeNames[kind])[0], Data: chart.Attributes("from", to, "to", from),
 		Shapes: []scene.Shape{reversed(route).Drawn(pen), scene.Arrowhead(behind, tip, 0.55*c.Em).Filled(pen.Colour)},
-		Edge:   &scene.Edge{From: from, To: to, Route: route, Style: pen},
+		Edge:   &scene.Edge{From: from, To: to, Route: route, Style: pen, Back: true},
 	}
 }
 

@@ -150,10 +150,14 @@ func (d *diagram) paintEdges(strong bool) {
 		}
 		end := route.Steps[0].To
 		head := scene.Arrowhead(end, end.Add(scene.Point{Y: -arrowhead * d.Size}), 1.1*arrowhead*d.Size)
+		edge := &scene.Edge{From: id(e.From), To: id(e.To), Route: route, Style: pen, Back: true}
+		if e.Fault != "" {
+			edge.Label = "× " + e.Fault // DOT cannot cross out an edge
+		}
 		d.items = append(d.items, scene.Item{
 			Class: class(kind, e.Strong, e.Fault != ""), Title: d.Nodes[e.To].label() + " → " + d.Nodes[e.From].label(),
 			Shapes: []scene.Shape{route.Drawn(pen), head.Filled(pen.Colour)},
-			Edge:   &scene.Edge{From: id(e.From), To: id(e.To), Label: e.Fault, Route: route, Style: pen},
+			Edge:   edge,
 		})
 	}
 }
