@@ -132,7 +132,7 @@ func planMessages(g *generator) {
 }
 
 func choice(g *generator) {
-	c := g.derive("chosen", "", "choose<W>", g.timing())
+	c := g.derive("chosen", g.of("", "", "may "), "choose<W>", g.timing())
 	c.premises = append(c.premises, g.relations[0].atom("N", "U")+g.of("", "@1"), g.of("W == U", "W == (U + V) % 2"))
 }
 

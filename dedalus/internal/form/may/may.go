@@ -14,7 +14,7 @@ import (
 // CheckHead checks the head of a may rule.
 func CheckHead(u *unit.Unit, c *ast.Clause) {
 	for _, col := range c.Cols {
-		if col.Aggregate != datalog.NoAggregate {
+		if col.Aggregate != datalog.NoAggregate && !col.Choose {
 			u.Fail(col.Function, "may", col.AggregateName()+" is not allowed in the head of an optional rule",
 				"compute it in another rule, and read that relation here")
 		}
@@ -26,7 +26,8 @@ func CheckHead(u *unit.Unit, c *ast.Clause) {
 //	p(X) :- body, p.occurs(X);
 //	p.possible(X) :- body;
 //
-// In an @async rule each sender decides, so the helper relations begin with the sender.
+// In an @async rule each sender decides, so the helper relations begin with the sender. A choose in the head stays
+// in the first rule. It then selects one of the tuples that occur, so each group gets at most one.
 func Rewrite(s *unit.Desugaring, c *ast.Clause) []*ast.Clause {
 	if c.May && c.Everywhere {
 		c.Limit = cmp.Or(c.Limit, c.Constant(datalog.Int(1)))
