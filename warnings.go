@@ -51,6 +51,11 @@ func (q *Question) ScenarioWarnings(ctx context.Context, sc Scenario) (list []ve
 			list = verify.KeyConflictsIn(ctx, run)
 		}
 	}
+	if p := q.Datalog(); p.Parts != nil && p.Queues != nil {
+		if run, err := q.Run(ctx, sc); err == nil {
+			list = append(list, verify.SharedParts(run.Run)...)
+		}
+	}
 	if q.Spec.Pauses > 0 && q.Datalog().Linearizables != nil {
 		if run, err := q.Run(ctx, sc); err == nil {
 			list = append(list, verify.LateCalls(run.Run)...)

@@ -214,10 +214,13 @@ func (p *Program) AbortFix(r *Rule) string {
 	case OrphanedHelper:
 		return "send a part only in a round in which its header is sent, with the same values in the shared columns"
 	case ContestedHelper:
-		return "give the part the columns that distinguish the headers, and share them in the declaration"
+		return ContestedFix
 	}
 	return ResentFix
 }
 
 // ResentFix is the [Program.AbortFix] for a header that is sent again with other parts.
 const ResentFix = "send each header only once, or add a column that identifies its contents, such as a version"
+
+// ContestedFix is the [Program.AbortFix] for a part that matches two headers of one round.
+const ContestedFix = "give the part the columns that distinguish the headers, and share them in the declaration"

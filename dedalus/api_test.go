@@ -29,7 +29,7 @@ func TestCodesAgreeWithTheManual(t *testing.T) {
 		}
 	}
 	for _, c := range dedalus.Codes() {
-		warning := parts[c.Name] == "Warnings" || c.Name == "inferred-nodes" || c.Name == "second-opinion" || c.Name == "stale-figure"
+		warning := parts[c.Name] == "Warnings" || (parts[c.Name] == "Command diagnostics" && c.Name != "32-bits")
 		// Mismatched types of pre and post are only a warning.
 		if (c.Severity == dedalus.Warning) != warning || c.Warns != (warning || c.Name == "invariant") || parts[c.Name] == "" {
 			t.Errorf("%+v is listed under %q", c, parts[c.Name])

@@ -95,6 +95,7 @@ var allCodes = []Code{
 	{"timer", Error, "an invalid duration, or a timer that reads several nodes", false},
 	{"timer-reset", Warning, "a timer that keeps restarting, or that a pause stops", true},
 	{"transient", Error, "an invalid transient declaration", false},
+	{"two-headers", Warning, "a part that a run sends with two headers of a queue", true},
 	{"type", Error, "integers and strings mixed", false},
 	{"unbound", Error, "an unbound variable", false},
 	{"undefined", Warning, "a relation that is used but not defined", true},

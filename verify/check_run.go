@@ -25,7 +25,7 @@ func (j *Judged) Warnings() []Warning {
 	if j.Run == nil {
 		return nil
 	}
-	return misdirected(j.Run.Program(), j.Run.Misdirected())
+	return append(misdirected(j.Run.Program(), j.Run.Misdirected()), SharedParts(j.Run)...)
 }
 
 // dropRun returns j without the run, to save memory.

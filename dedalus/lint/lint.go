@@ -55,7 +55,7 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 // command was invoked.
 var (
 	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "no-return", "racing-updates", "silent-node", "unreachable", "vacuous", "wide-excuse"}
-	commandCodes   = []string{"inferred-nodes", "second-opinion", "stale-figure"}
+	commandCodes   = []string{"inferred-nodes", "second-opinion", "stale-figure", "two-headers"}
 )
 
 // evaluate runs the dynamic checks, and reports whether they covered all executions.
