@@ -26,6 +26,11 @@ func TestLawVerdictIsTheTheorem(t *testing.T) {
 	t.Run("generators", func(t *testing.T) { theorem.Test(t, molly, *firstSeed, programs) })
 }
 
+func TestLawVerdictIsTheTheoremWithParts(t *testing.T) {
+	tier.Slow(t, "several searches per program")
+	theorem.TestParts(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))
+}
+
 func TestLawVerdictIsTheTheoremWithTimes(t *testing.T) {
 	tier.Slow(t, "several searches per program")
 	theorem.TestClocked(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))

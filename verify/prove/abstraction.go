@@ -22,6 +22,8 @@ type Abstraction struct {
 	// CountsCopies means that the network is reliable, and the state counts the copies of each message. A
 	// message can arrive any number of times once more than 8 of its copies were in flight together.
 	CountsCopies bool `json:"counts_copies,omitempty"`
+	// TiesParts means that the tuple of a sent part ends with the columns of its header that it does not share.
+	TiesParts bool `json:"ties_parts,omitempty"`
 	// Timing is empty, or one of these, each of which includes the previous ones:
 	//
 	//   - "clocks": the state has times relative to the current round, and localtime obeys the skew.
@@ -53,6 +55,7 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 		ConsumesMessages: x.abstract.Precision >= sentset.Punctual,
 		ConsumesQueued:   x.abstract.Precision >= sentset.Consumed,
 		CountsCopies:     x.abstract.Precision == sentset.CountedCopies,
+		TiesParts:        x.abstract.TiesParts(),
 		Timing:           proofcheck.TimingNames[x.abstract.Timing],
 		Tuples:           [][]string{}, Sets: append([][]uint16{}, found.Sets...),
 	}

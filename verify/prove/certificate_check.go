@@ -34,8 +34,9 @@ func (c *Certificate) proof() *proofcheck.Proof {
 	if a := c.Abstraction; a != nil {
 		proof.Abstraction = &proofcheck.Abstraction{
 			CountsRestarts: a.CountsRestarts, ConsumesMessages: a.ConsumesMessages,
-			ConsumesQueued: a.ConsumesQueued, CountsCopies: a.CountsCopies, Timing: a.Timing,
-			Floors: a.Floors, Tuples: a.Tuples, Sets: a.Sets, Progress: (*proofcheck.ProgressProof)(a.Progress),
+			ConsumesQueued: a.ConsumesQueued, CountsCopies: a.CountsCopies, TiesParts: a.TiesParts,
+			Timing: a.Timing, Floors: a.Floors, Tuples: a.Tuples, Sets: a.Sets,
+			Progress: (*proofcheck.ProgressProof)(a.Progress),
 		}
 	}
 	return proof

@@ -93,7 +93,7 @@ func (x *induction) label(f lemmas.Form) string {
 	case sentset.Ahead:
 		return fmt.Sprintf("[the clock of %s has shown %s]", p.node(0), relativeTime(p.atLeast(1)))
 	case sentset.Sent:
-		return fmt.Sprintf("[%s was sent%s]", m.patternTuple(p, last), p.sender("by", last))
+		return m.labelSent(p)
 	case sentset.Due:
 		message := m.patternTuple(p, last-1) + p.sender("from", last-1)
 		if p.isFree(last) {
@@ -114,6 +114,27 @@ func (x *induction) label(f lemmas.Form) string {
 		return fmt.Sprintf("[outages of %s >= %d]", p.node(0), p.atLeast(1))
 	}
 	return m.labelStored(p)
+}
+
+// labelSent writes a pattern of sent messages. That of a part can restrict its header, as in
+// [entry("b", 1) was sent by a with snapshot("b", >=2)].
+func (m *model) labelSent(p lemmaPattern) string {
+	sender := m.Source.Relations[p.Relation].Arity()
+	text := m.patternTuple(p, sender) + " was sent" + p.sender("by", sender)
+	isFixed := func(v datalog.Value) bool { return v.Type() != datalog.Unknown }
+	if !slices.ContainsFunc(p.Args[sender+1:], isFixed) {
+		return "[" + text + "]"
+	}
+	d, own := m.Source.PartOf(p.Relation), p.columns[sender+1:]
+	var header []string
+	for _, shared := range d.Shared {
+		if shared >= 0 {
+			header = append(header, p.columns[shared])
+		} else {
+			header, own = append(header, own[0]), own[1:]
+		}
+	}
+	return fmt.Sprintf("[%s with %s(%s)]", text, m.Source.SourceName(d.Header), strings.Join(header, ", "))
 }
 
 // patternTuple writes the columns of a pattern before end as a tuple of its relation.

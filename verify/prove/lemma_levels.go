@@ -146,5 +146,5 @@ func (m *model) canConsume() bool { return shortcut.ConsumedMessages.Supports(m.
 
 // abstraction returns the abstract system of a problem, with an empty universe.
 func (m *model) abstraction(l level, tracked []datalog.RelID) (*sentset.Model, error) {
-	return proofcheck.Abstract(m.Model, l.precision, l.timing, nil, tracked)
+	return proofcheck.Abstract(m.Model, sentset.Options{Precision: l.precision, Timing: l.timing, Tracked: tracked})
 }

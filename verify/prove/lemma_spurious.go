@@ -8,6 +8,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/induction/lead"
 	"molly/internal/induction/lemmas"
+	"molly/internal/induction/sentset"
 	"molly/internal/spec/obstacle"
 )
 
@@ -34,6 +35,11 @@ func (x *induction) describeViolation(ctx context.Context, l *lead.Lead) *obstac
 			}
 		}
 	}
+	for _, e := range x.sampler.System.PartErrors {
+		if obstacle.RunFails.Has(violation) && l.Holds(ctx, e.Lit) {
+			return x.describePartError(e)
+		}
+	}
 	var messages []string
 	for _, t := range l.Receipts(ctx) {
 		p, sender := x.newLemmaPattern(lemmas.Form{Tuple: t}), len(t.Args)-1
@@ -46,4 +52,20 @@ func (x *induction) describeViolation(ctx context.Context, l *lead.Lead) *obstac
 		violation = &obstacle.Obstacle{Kind: obstacle.FailsAfter, Cause: violation, Relations: messages}
 	}
 	return obstacle.AbstractViolation.Because(violation)
+}
+
+// describePartError names the declaration of a part that the abstract system cannot use, and the edit that helps.
+func (x *induction) describePartError(e sentset.PartError) *obstacle.Obstacle {
+	kind := obstacle.ChangingParts
+	hasOwnColumns := slices.Contains(e.Part.Shared, -1)
+	switch {
+	case e.Problem == sentset.Orphaned:
+		kind = obstacle.OrphanedPart
+	case e.Problem == sentset.Contested, hasOwnColumns && x.Spec.PausesHoldMessages():
+		kind = obstacle.UnsharedColumns
+	}
+	return &obstacle.Obstacle{
+		Kind: kind, Pos: e.Part.Pos,
+		Name: x.Source.SourceName(e.Part.Header), Relations: []string{x.Source.SourceName(e.Part.Relation)},
+	}
 }

@@ -116,6 +116,9 @@ func (t *trial) checkAbstraction(s *subject, levels []level, bug abstractionBug)
 // checkImages checks some runs against one system, with random caps, floors and further tuples.
 func (t *trial) checkImages(p *datalog.Program, o sentset.Options, runs []*run, bug abstractionBug) {
 	o.ExactCopies = 1 + t.IntN(3) // so that short runs saturate some counts
+	if p.Parts != nil {
+		o.LooseParts = t.IntN(4) == 0
+	}
 	model, err := sentset.New(p, o)
 	if err != nil {
 		return
@@ -223,6 +226,9 @@ func (t *trial) addArbitraryTuples(m *sentset.Model) {
 			sentset.Several, sentset.Behind, sentset.Origin)
 		tuple := sentset.Tuple{Kind: kind, Relation: datalog.RelID(t.IntN(len(m.Program.Relations)))}
 		types := slices.Concat(m.Program.Relations[tuple.Relation].Types, suffixes[kind])
+		if kind == sentset.Sent {
+			types = append(types, m.TiedTypes(tuple.Relation)...)
+		}
 		if t.IntN(3) == 0 {
 			tuple.Kind = pick(t.Rand,
 				sentset.Time, sentset.Running, sentset.WasDown, sentset.Faults, sentset.Outages, sentset.Ahead)
@@ -257,15 +263,7 @@ var runErrors = []func(*generator){
 		duration := g.of("after V - 1", "every V")
 		g.add("alarm(N)@next :- %s %s", g.protocolRelation().atom("N", "V"), duration)
 	},
-	func(g *generator) {
-		header, part := g.protocolRelation().atom("N", "V"), g.protocolRelation().atom("N", "V")
-		g.add(`cover("b", %s)@async :- %s`, g.of("0", "0", "V"), header)
-		g.add(`%s("b", V)@async :- %s`, ambiguousPart, g.of(header, part, header+", "+part))
-		g.add("part %s(N, _) of cover(N, _)", ambiguousPart)
-		if g.oneIn(2) {
-			g.add("queue cover")
-		}
-	},
+	addAmbiguousPart,
 	func(g *generator) {
 		g.add(`asks(N, V, "read", 0) :- %s`, g.protocolRelation().atom("N", "V"))
 		g.add("answers(N, V, 0)@next :- asks(N, V, _, _), V > 0")

@@ -64,6 +64,7 @@ func (x *imageSearch) check(r *run) {
 			x.recordEvidence(r)
 			x.recordCopies(u)
 			x.recordTimes(u)
+			x.recordParts()
 			return
 		}
 		if !x.solve(u.solver, wanted...) {
@@ -105,10 +106,11 @@ type demand struct {
 }
 
 // stopsAtViolation reports whether the image may end with a violation that the run lacks. The
-// system forbids ambiguous parts even on the networks that allow them.
+// system forbids ambiguous parts even on the networks that allow them, and loose parts have no versions.
 func (x *imageSearch) stopsAtViolation() bool {
-	_, found := x.model.Program.Lookup(ambiguousPart)
-	return found
+	_, ambiguous := x.model.Program.Lookup(ambiguousPart)
+	_, versioned := x.model.Program.Lookup(versionedPart)
+	return ambiguous || (versioned && (x.model.LooseParts || x.model.Spec.PausesHoldMessages()))
 }
 
 // unroll describes the image of a run up to its first overflow or abort.

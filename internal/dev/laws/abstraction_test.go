@@ -25,6 +25,33 @@ func TestLawAbstractionOfTimes(t *testing.T) {
 	AbstractionOfTimes().Test(t, *firstSeed, *programs)
 }
 
+func TestLawAbstractionOfParts(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	AbstractionOfParts().Test(t, *firstSeed, *programs)
+}
+
+func TestAbstractionOfPartsCanFail(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	ignoresErrors := func(s *sentset.System) {
+		for _, e := range s.PartErrors {
+			s.Violations = slices.DeleteFunc(s.Violations, func(l circuit.Lit) bool { return l == e.Lit })
+		}
+	}
+	forgetsParts := func(s *sentset.System) {
+		for i := range s.Latches {
+			if s.Model.TiedTypes(s.Model.Universe[i].Relation) != nil {
+				s.Latches[i].Next = circuit.False
+			}
+		}
+	}
+	if !abstractionOfParts(abstractionBug{system: ignoresErrors}).Rejects(t.Context(), "lacks a violation") {
+		t.Error("without the errors of parts, each image has its violation")
+	}
+	if !abstractionOfParts(abstractionBug{system: forgetsParts}).Rejects(t.Context(), "no image") {
+		t.Error("without parts, each run has an image")
+	}
+}
+
 func TestAbstractionOfTimesCanFail(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	for name, bug := range map[string]abstractionBug{

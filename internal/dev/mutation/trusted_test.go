@@ -4,10 +4,14 @@ package mutation
 // a proof on concrete runs cannot hide a bug from them. With -short, -run enables no slow test.
 const (
 	translationTests = "./verify/prove/internal/translate"
+	sentsetTests     = "./internal/induction/sentset"
 	claimTests       = "./verify/prove -short -run ^TestForgedClaimsAreRejected$"
 )
 
-const checker = "verify/prove/internal/proofcheck/"
+const (
+	checker = "verify/prove/internal/proofcheck/"
+	sentset = "internal/induction/sentset/"
+)
 
 // trusted has bugs in the checkers and the translation on which a proof rests. The first tier must
 // kill each of them.
@@ -76,5 +80,45 @@ var trusted = []mutant{
 	{
 		name: "an aggregate in a message is accepted under duplication", file: translation + "model.go",
 		old: "(m.Spec.Delay > 0 || m.Spec.Twice)", new: "m.Spec.Delay > 0", packages: translationTests,
+	},
+	{
+		name: "a part arrives with any version of its header", file: sentset + "parts.go",
+		old: "return !slices.Equal(m.enclosed(d, part, m.Universe[h]).Args, part.Args)",
+		new: "return false", packages: sentsetTests,
+	},
+	{
+		name: "a part is recorded for a header that is not sent", file: sentset + "parts.go",
+		old: "c.And(part.lit, header.lit)",
+		new: "c.And(part.lit, part.lit)", packages: sentsetTests,
+	},
+	{
+		name: "only the last rule sends a part", file: sentset + "parts.go",
+		old: "list[i].lit = b.Circuit.Or(list[i].lit, s.lit)",
+		new: "list[i].lit = circuit.False", packages: sentsetTests,
+	},
+	{
+		name: "parts are tied under pauses", file: sentset + "parts.go",
+		old: "m.LooseParts || m.Spec.PausesHoldMessages()",
+		new: "m.LooseParts", packages: sentsetTests,
+	},
+	{
+		name: "a part may have no header", file: sentset + "part_errors.go",
+		old: "c.And(part.lit, sent[1].Not())",
+		new: "circuit.False", packages: sentsetTests,
+	},
+	{
+		name: "a part may have two headers", file: sentset + "part_errors.go",
+		old: "c.And(part.lit, sent[2])",
+		new: "circuit.False", packages: sentsetTests,
+	},
+	{
+		name: "a header may lose a part", file: sentset + "part_errors.go",
+		old: "append(changes, removed, added)",
+		new: "append(changes, c.And(removed, circuit.False), added)", packages: sentsetTests,
+	},
+	{
+		name: "a header may gain a part", file: sentset + "part_errors.go",
+		old: "append(changes, removed, added)",
+		new: "append(changes, removed, c.And(added, circuit.False))", packages: sentsetTests,
 	},
 }

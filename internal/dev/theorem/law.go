@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"molly/internal/dev/randprog"
 )
 
 // The numbers of programs in a run.
@@ -41,7 +43,16 @@ func TestBoundaries(t *testing.T, molly Molly, firstSeed uint64, programs int) {
 
 // TestClocked is [Test] for programs whose safety depends on time.
 func TestClocked(t *testing.T, molly Molly, firstSeed uint64, programs int) {
-	total := testAll(t, molly, []generator{clocked}, firstSeed, programs)
+	testFamily(t, molly, clocked, firstSeed, programs)
+}
+
+// TestParts is [Test] for programs that send messages with parts.
+func TestParts(t *testing.T, molly Molly, firstSeed uint64, programs int) {
+	testFamily(t, molly, generator{"Parts", fromSource(randprog.Parts)}, firstSeed, programs)
+}
+
+func testFamily(t *testing.T, molly Molly, family generator, firstSeed uint64, programs int) {
+	total := testAll(t, molly, []generator{family}, firstSeed, programs)
 	if total[proofs] < programs/10 || total["decided"] < programs/2 {
 		t.Errorf("of %d programs, only %d are proved and %d decided", programs, total[proofs], total["decided"])
 	}

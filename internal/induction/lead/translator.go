@@ -61,9 +61,10 @@ func newTranslator(r *replayer, e *rounds.Engine) *translator {
 	return t
 }
 
-// canonicalSet returns a state in which each stored tuple is replaced by the first one with its name.
+// canonicalSet returns a state in which each tuple is replaced by the first one with its name. A name has neither
+// times nor the header of a part.
 func (t *translator) canonicalSet(state sample.Bits) sample.Bits {
-	if t.system.Model.Times == nil {
+	if model := t.system.Model; model.Times == nil && !model.TiesParts() {
 		return slices.Clone(state)
 	}
 	set := t.setOf(nil)

@@ -20,6 +20,7 @@ type problem struct {
 	spec      failure.Spec
 	precision sentset.Precision
 	timing    sentset.Timing
+	loose     bool
 	shallow   string           // a column of times that gets the floor 0
 	caps      map[string]int64 // of the second column of a relation and of its helpers
 }
@@ -40,7 +41,7 @@ func (q problem) model(t *testing.T) (*sentset.Model, error) {
 		t.Fatal(diagnostics)
 	}
 	o := sentset.Options{Nodes: []string{"a", "b"}, Spec: q.spec, Precision: q.precision, ExactCopies: 3}
-	o.Timing = q.timing
+	o.Timing, o.LooseParts = q.timing, q.loose
 	p, err := parsed.Datalog().WithFaults(o.Nodes, o.Spec)
 	if err != nil {
 		t.Fatal(err)
@@ -207,7 +208,9 @@ const (
 		never("both") :- again("a"), again("b");`
 	parcels = `part piece(N, _) of header(N, _);
 		header("b", X)@async :- h(N, X); piece("b", X)@async :- p(N, X); h("a", 1)@1;`
-	sum = `may p("a", 1, 2)@1; may p("a", 2, 2)@1; total(N, sum<X>) :- p(N, _, X);`
+	// In versions, the second header has one part more than the first.
+	versions = parcels + `p("a", 1)@1; h("a", 2)@2; p("a", 1)@2; p("a", 2)@2; queue header;`
+	sum      = `may p("a", 1, 2)@1; may p("a", 2, 2)@1; total(N, sum<X>) :- p(N, _, X);`
 
 	pauseGap = `ghost gap;
 		persistent ticks(N, K) key(N) default 0;
@@ -272,11 +275,17 @@ func TestUnsafe(t *testing.T) {
 		"contested part":       {source: parcels + `p("a", 1)@1; h("a", 2)@1;`},
 		"added part":           {source: parcels + `p("a", 1)@2; h("a", 1)@2;`},
 		"removed part":         {source: parcels + `p("a", 1)@1; h("a", 1)@2;`},
-		"sum of equal terms":   {source: sum + `never(N) :- total(N, 4);`},
-		"overflowing sum":      {source: sum + `p("a", 3, 9223372036854775804)@1;`},
-		"invalid duration":     {source: `p("a", 501)@1; q(N)@next :- p(N, X) after X;`},
-		"pause gap":            {source: pauseGap, spec: failure.Spec{NoLoss: true, Pauses: 1}},
-		"open limit":           {source: openLimit},
+		"two rules for a part": {source: parcels + `h("a", 2)@1; q("a")@1; piece("b", 1)@async :- q(_N);`},
+		"part of each version": {source: versions + `never(N) :- header(N, 2), piece(N, 1), piece(N, 2);`},
+		"older version": {source: versions + `persistent got; got(N)@next :- piece(N, 2);
+			never(N) :- got(N), piece(N, 1), notin piece(N, 2);`},
+		"loose versions":     {source: versions, loose: true},
+		"held versions":      {source: parcels + `p("a", 1)@1..2; h("a", 2)@2;`, spec: failure.Spec{Pauses: 1}},
+		"sum of equal terms": {source: sum + `never(N) :- total(N, 4);`},
+		"overflowing sum":    {source: sum + `p("a", 3, 9223372036854775804)@1;`},
+		"invalid duration":   {source: `p("a", 501)@1; q(N)@next :- p(N, X) after X;`},
+		"pause gap":          {source: pauseGap, spec: failure.Spec{NoLoss: true, Pauses: 1}},
+		"open limit":         {source: openLimit},
 		"timed invariant": {
 			source: `p("a")@1..; never(N) :- p(N) after 9;`, spec: failure.Spec{Pauses: 1},
 		},
@@ -285,21 +294,25 @@ func TestUnsafe(t *testing.T) {
 
 func TestSafe(t *testing.T) {
 	checkAll(t, false, map[string]problem{
-		"stored above the cap": capped(counter, "n", 2),
-		"sent above the cap":   capped(echo, "m", 2),
-		"queued above the cap": capped(echo+"queue m;", "m", 2),
-		"never erased":         overshoot(`never(N) :- mark(N);`, failure.Spec{}),
-		"erased with the rest": overshoot(`never(N) :- old(N), n(N, _);`, oneRestart),
-		"one fault":            {source: twoFaults + ";"},
-		"one input":            {source: repeated + `may go("a")@1..;`},
-		"consumed message":     {source: delivered, precision: sentset.Consumed},
-		"counted message":      counted(delivered, reliable),
-		"counted copies":       copies(3, 4),
-		"one restart":          {source: reboots, spec: oneRestart, precision: sentset.CountedRestarts},
-		"resent part":          {source: parcels + `p("a", 1)@1..; h("a", 1)@2..;`},
-		"odd sum":              {source: sum + `never(N) :- total(N, 3);`},
-		"no pauses":            {source: pauseGap},
-		"unread clock":         {source: `stamp(N, T)@next :- now(N, T);`},
+		"stored above the cap":     capped(counter, "n", 2),
+		"sent above the cap":       capped(echo, "m", 2),
+		"queued above the cap":     capped(echo+"queue m;", "m", 2),
+		"never erased":             overshoot(`never(N) :- mark(N);`, failure.Spec{}),
+		"erased with the rest":     overshoot(`never(N) :- old(N), n(N, _);`, oneRestart),
+		"one fault":                {source: twoFaults + ";"},
+		"one input":                {source: repeated + `may go("a")@1..;`},
+		"consumed message":         {source: delivered, precision: sentset.Consumed},
+		"counted message":          counted(delivered, reliable),
+		"counted copies":           copies(3, 4),
+		"one restart":              {source: reboots, spec: oneRestart, precision: sentset.CountedRestarts},
+		"resent part":              {source: parcels + `p("a", 1)@1..; h("a", 1)@2..;`},
+		"part of a later version":  {source: versions + `never(N) :- header(N, 1), piece(N, 2);`},
+		"part without its header":  {source: versions + `never(N) :- piece(N, _), notin header(N, _);`},
+		"header of two rules":      {source: parcels + `p("a", 1)@1; header("b", X)@async :- p(_N, X);`},
+		"header of another sender": {source: parcels + `p("a", 1)@1; h("b", 1)@1; p("b", 2)@1;`},
+		"odd sum":                  {source: sum + `never(N) :- total(N, 3);`},
+		"no pauses":                {source: pauseGap},
+		"unread clock":             {source: `stamp(N, T)@next :- now(N, T);`},
 		"guarded overflow": {source: `p("a", 1)@1; stop("a")@1;
 			q(N, X + 9223372036854775807) :- p(N, X), notin stop(N);`},
 	})

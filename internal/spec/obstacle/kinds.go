@@ -94,6 +94,13 @@ const (
 	InvariantFails    Kind = "the invariant {quoted} fails"
 	RunFails          Kind = "a rule overflows, aborts or needs a time that is too old to be known"
 
+	OrphanedPart Kind = "its abstract system can send {relations} without {name}, its header by {pos}; " +
+		"give the rule of {relations} the premises of the rule of {name}"
+	UnsharedColumns Kind = "its abstract system cannot tell which {name} a tuple of {relations} belongs to; " +
+		"give {relations} all columns of {name}, and share them at {pos}"
+	ChangingParts Kind = "its abstract system can send one {name} with different tuples of {relations}, its part by {pos}; " +
+		"give {name} a column that changes with its parts, such as a version"
+
 	NoWitness  Kind = "no concrete run was found that exercises {quoted}"
 	Stopped    Kind = "it was stopped; {cause}"
 	MayBeStuck Kind = "a state of the abstract system may be stuck"

@@ -65,15 +65,11 @@ func NeedsExactClock(p *datalog.Program, err error) bool {
 	return relation == p.Now
 }
 
-// Abstract returns the abstract system of a problem, with an empty universe. It chooses its floors if they are nil.
-func Abstract(
-	m *translate.Model, precision sentset.Precision, timing sentset.Timing,
-	floors map[string]int64, tracked []datalog.RelID,
-) (*sentset.Model, error) {
-	o := sentset.Options{
-		Nodes: m.Nodes, Spec: m.Spec, Precision: precision, Timing: timing, Floors: floors,
-		Tracked: tracked, MaxFacts: m.MaxFacts, Caps: map[sentset.Column]int64{}, ExactCopies: exactCopies,
-	}
+// Abstract returns the abstract system of a problem, with an empty universe. The options select the system, and
+// the problem overrides those that it determines.
+func Abstract(m *translate.Model, o sentset.Options) (*sentset.Model, error) {
+	o.Nodes, o.Spec, o.MaxFacts, o.ExactCopies = m.Nodes, m.Spec, m.MaxFacts, exactCopies
+	o.Caps, o.HeldCaps = map[sentset.Column]int64{}, nil
 	for c, limit := range m.CappedColumns {
 		if int(c.Relation) < len(m.Source.Relations) {
 			o.Caps[sentset.Column{Relation: c.Relation, Index: c.Index}] = limit
@@ -91,7 +87,7 @@ func ProgressProperties(m *translate.Model) (*limit.Properties, error) {
 		return nil, obstacle.FailureFreeRun.New()
 	}
 	canTrack := func(properties limit.Properties) error {
-		_, err := Abstract(m, sentset.EverSent, sentset.Untimed, nil, properties.Relations())
+		_, err := Abstract(m, sentset.Options{Tracked: properties.Relations()})
 		return err
 	}
 	properties, err := limit.PropertiesOf(m.Source, m.Spec, m.Settle)

@@ -107,7 +107,10 @@ func (c *Proof) abstractSystem(m *translate.Model, tracked []datalog.RelID) (*se
 	if c.Abstraction.Timing != "" {
 		tracked = append(tracked, m.Source.Sometimes()) // their rules can put times in further columns
 	}
-	abstract, err := Abstract(m, c.Abstraction.precision(), c.Abstraction.timing(), floors, tracked)
+	abstract, err := Abstract(m, sentset.Options{
+		Precision: c.Abstraction.precision(), Timing: c.Abstraction.timing(), Floors: floors,
+		LooseParts: !c.Abstraction.TiesParts, Tracked: tracked,
+	})
 	if err != nil {
 		return nil, fmt.Errorf("lemmas do not apply, because %w", err)
 	}

@@ -49,6 +49,7 @@ type Abstraction struct {
 	ConsumesMessages bool
 	ConsumesQueued   bool
 	CountsCopies     bool
+	TiesParts        bool
 	Timing           string
 	Floors           map[string]int64
 	Tuples           [][]string
