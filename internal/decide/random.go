@@ -14,7 +14,11 @@ import (
 
 // simulatedHorizons are the numbers of rounds, after the last time that the program names, for which random
 // runs have faults and inputs. The runs take turns.
-var simulatedHorizons = []int{24, 48}
+var simulatedHorizons = [stretched]int{24, 48}
+
+// stretched is the turn of the runs that outlast the longest wait of a program, such as a window on the clock. Their
+// optional inputs are as much rarer, so that one can stay pending for that long.
+const stretched = 2
 
 // simulatedSlack is the first guess at the rounds that a protocol needs to recover.
 const simulatedSlack = 16
@@ -26,11 +30,11 @@ type simulation struct {
 
 	found      bool
 	slack      int
-	simulators []*random.Simulator // by horizon; nil until needed
+	simulators [stretched + 1]*random.Simulator // by turn; nil until needed
 }
 
 func newSimulation(problem *setup, known *findings) *simulation {
-	r := &simulation{problem: problem, known: known, simulators: make([]*random.Simulator, len(simulatedHorizons))}
+	r := &simulation{problem: problem, known: known}
 	if problem.eventual {
 		r.slack = simulatedSlack
 	}
@@ -39,9 +43,19 @@ func newSimulation(problem *setup, known *findings) *simulation {
 
 // run tries random runs until there is a counterexample or the context ends. It reports whether it has found one.
 func (r *simulation) run(ctx context.Context) (found bool) {
-	turns := len(r.simulators)
+	turns, stretches := len(simulatedHorizons), r.problem.reach > r.problem.named+simulatedHorizons[0]
+	credit := 0 // the rounds that stretched runs may take, so that they get a third of all
 	for i := 0; ctx.Err() == nil && r.known.simulated == nil && r.known.err == nil; i++ {
 		err := r.try(ctx, i%turns)
+		credit += r.horizon(i%turns) / 2
+		if err == nil && !r.found && stretches && credit >= r.horizon(stretched) {
+			credit = 0
+			err = r.try(ctx, stretched)
+			stretches = err == nil
+			if !errors.As(err, new(*verify.InternalError)) {
+				continue
+			}
+		}
 		switch {
 		case errors.As(err, new(*verify.InternalError)):
 			r.known.fail(err)
@@ -54,12 +68,20 @@ func (r *simulation) run(ctx context.Context) (found bool) {
 	return r.found
 }
 
+// horizon returns the time until which the runs of a turn have faults and inputs, unless EOT is given.
+func (r *simulation) horizon(turn int) int {
+	if turn == stretched {
+		return max(2*r.problem.reach, r.problem.first.EFF) + simulatedHorizons[0]
+	}
+	return max(r.problem.named, r.problem.first.EFF) + simulatedHorizons[turn]
+}
+
 // bounds returns the failure model of a turn, and the time after which its runs are left alone.
 func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
 	if !r.problem.open() {
 		return r.problem.Spec, r.problem.Spec.EOT
 	}
-	horizon := max(r.problem.named, r.problem.first.EFF) + simulatedHorizons[turn]
+	horizon := r.horizon(turn)
 	if !r.problem.OpenEOT {
 		horizon = min(horizon, max(r.problem.Spec.EOT-r.problem.within-min(r.slack, r.problem.Spec.EOT/2), 1))
 	}
@@ -78,6 +100,9 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 		o.Seed = uint64(r.known.random.Runs)
 		if r.simulators[turn], err = random.New(ctx, r.problem.Program, o, quiet); err != nil {
 			return err
+		}
+		if turn == stretched {
+			r.simulators[turn].DelayOptions(r.problem.reach / 2)
 		}
 	}
 	run, err := r.simulators[turn].Next(ctx)
@@ -101,7 +126,7 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 		r.found = true
 	case r.problem.OpenEOT: // later runs get more time to recover
 		r.slack += later.Clears - spec.EOT + r.slack/2
-		clear(r.simulators)
+		clear(r.simulators[:])
 	}
 	return err
 }

@@ -23,12 +23,13 @@ const (
 //
 // Invariant: the faults and inputs that it has returned since Failures form an admissible scenario.
 type adversary struct {
-	program *datalog.Program
-	spec    failure.Spec
-	nodes   []string
-	quiet   int // see New
-	random  *rand.Rand
-	once    []bool // by relation: see [datalog.Program.OffersOnce]
+	program    *datalog.Program
+	spec       failure.Spec
+	nodes      []string
+	quiet      int // see New
+	random     *rand.Rand
+	optionRate float64 // with which a may or fault rule takes an option
+	once       []bool  // by relation: see [datalog.Program.OffersOnce]
 
 	failures failure.Scenario
 	faults   int            // toward spec.MaxFaults
@@ -38,7 +39,7 @@ type adversary struct {
 
 func newAdversary(p *datalog.Program, o verify.Options, quiet int) *adversary {
 	a := &adversary{
-		program: p, spec: o.Spec, nodes: o.Nodes, quiet: quiet,
+		program: p, spec: o.Spec, nodes: o.Nodes, quiet: quiet, optionRate: inputRate,
 		random: rand.New(rand.NewPCG(o.Seed, uint64(o.Spec.EOT))), used: map[string]int{}, resumes: map[string]int{},
 	}
 	for id := range datalog.RelID(len(p.Relations)) {
@@ -193,7 +194,7 @@ func (a *adversary) Message(name, from string, time int) []failure.Fault {
 func (a *adversary) Takes(input datalog.RelID, time, options int, option func() []datalog.Value) bool {
 	c := a.program.Relations[input].Choice
 	// With many options, each node takes about as many as if it had one.
-	rate := inputRate * min(1, float64(len(a.nodes))/float64(options))
+	rate := a.optionRate * min(1, float64(len(a.nodes))/float64(options))
 	if a.once[input] || c.Fault == failure.LostWrite {
 		rate = 0.5
 	}

@@ -110,3 +110,6 @@ func NeedsEFF(faults []failure.Fault) (eff int) {
 	}
 	return eff
 }
+
+// DelayOptions lets the option of a may or fault rule wait for about the given rounds, instead of a few.
+func (s *Simulator) DelayOptions(rounds int) { s.adversary.optionRate = 1 / float64(rounds) }
