@@ -36,7 +36,11 @@ func (f *findings) part(program *datalog.Program) *findings {
 func (f *findings) attemptProof(
 	ctx context.Context, p *datalog.Program, o prove.Options,
 ) (*prove.Result, error) {
-	o = f.problem.proofOptions(p, o)
+	return f.attemptWith(ctx, p, f.problem.proofOptions(p, o))
+}
+
+// attemptWith is [findings.attemptProof] for options that have their nodes and failure model.
+func (f *findings) attemptWith(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
 	r, err := prove.Prove(ctx, p, o)
 	f.noteWithdrawal(r)
 	w := r.Witness

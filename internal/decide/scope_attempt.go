@@ -11,6 +11,7 @@ import (
 	"molly/internal/base/worktrace"
 	"molly/internal/portfolio"
 	"molly/internal/spec/implies"
+	"molly/internal/spec/roles"
 	"molly/verify/prove"
 )
 
@@ -23,14 +24,15 @@ type scopeProblem struct {
 	goal    string // for the status line
 }
 
-// prepare returns the problem under the current limits, and with some smaller roles.
-func (s *scopeProver) prepare(ctx context.Context, smaller ...dedalus.Role) scopeProblem {
+// prepare returns the problem under the current limits, for an instance of the spec.
+func (s *scopeProver) prepare(ctx context.Context, instance roles.Instance) scopeProblem {
 	constants, caps := s.limits.settings()
+	smaller := instance.Resized
 	scope := &Scope{Proof: &prove.Result{}, Properties: NeverNames(s.problem.Program), Roles: smaller}
 	for _, k := range constants {
 		scope.Constants = append(scope.Constants, k.Name+"="+k.Value.String())
 	}
-	p := s.lowered(ctx, constants, smaller)
+	p := s.lowered(ctx, constants, instance)
 	if p == nil {
 		return scopeProblem{scope: scope}
 	}
@@ -52,17 +54,17 @@ func (s *scopeProver) prepare(ctx context.Context, smaller ...dedalus.Role) scop
 		p, _ = p.Select(scope.Properties...) // lower constants can remove one
 	}
 	if p != nil {
-		scope.Proof.Options = s.problem.proofOptions(p, o)
+		scope.Proof.Options = s.problem.at(instance).proofOptions(p, o)
 	}
 	return scopeProblem{scope, p, goal}
 }
 
-// prove attempts a proof under the current limits, and with some smaller roles.
+// prove attempts a proof under the current limits, for an instance of the spec.
 //
 // A scope counts only if it exercises every property. So the attempt ends once the samples of its search for
 // lemmas fail to do that, unless no larger scope is left.
-func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope *Scope, err error) {
-	problem := s.prepare(ctx, smaller...)
+func (s *scopeProver) prove(ctx context.Context, instance roles.Instance) (scope *Scope, err error) {
+	problem := s.prepare(ctx, instance)
 	scope = problem.scope
 	if problem.program == nil {
 		return scope, errors.New("the constants or roles are invalid")
@@ -74,11 +76,11 @@ func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope
 	defer end()
 	attempt := portfolio.Of(ctx)
 	*attempt = portfolio.Attempt{}
-	hasLarger := smaller != nil || s.limits.canRise()
+	hasLarger := instance.Resized != nil || s.limits.canRise()
 	needless := func() bool { return (attempt.Unexercised && hasLarger) || s.outdated() }
 	needed, cancel := until(traced, needless)
 	defer cancel()
-	scope.Proof, err = s.known.attemptProof(needed, problem.program, scope.Proof.Options)
+	scope.Proof, err = s.known.attemptWith(needed, problem.program, scope.Proof.Options)
 	if ctx.Err() != nil && !scope.passes() {
 		return scope, err
 	}
@@ -94,17 +96,14 @@ func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope
 	return scope, err
 }
 
-// lowered returns the program with other constants and roles, or nil if they are invalid.
-func (s *scopeProver) lowered(ctx context.Context, constants []dedalus.Constant, smaller []dedalus.Role) *datalog.Program {
-	if constants == nil && smaller == nil {
+// lowered returns the program of an instance with other constants, or nil if they are invalid.
+func (s *scopeProver) lowered(ctx context.Context, constants []dedalus.Constant, instance roles.Instance) *datalog.Program {
+	if constants == nil && instance.Resized == nil {
 		return s.problem.Program
 	}
-	source := s.problem.Source
-	if constants != nil {
+	source := instance.Source
+	if source != nil && constants != nil {
 		source, _ = source.WithConstants(ctx, constants...)
-	}
-	if source != nil && smaller != nil {
-		source, _ = source.WithRoles(ctx, smaller...)
 	}
 	if source == nil {
 		return nil

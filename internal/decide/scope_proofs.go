@@ -58,6 +58,9 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 	for goesOn := true; goesOn && ctx.Err() == nil; {
 		awaitsCap := s.grows && s.limits == nil && failed == nil // the circuit may still suggest one
 		if s.known.scope == nil && onlyNever && !awaitsCap {
+			s.tryFewerNodes(ctx)
+		}
+		if s.known.scope == nil && onlyNever && !awaitsCap {
 			s.tryFewerClients(ctx)
 		}
 		goesOn = s.limits != nil && !s.outdated() && s.proveAndRaise(ctx)
@@ -111,15 +114,41 @@ func (s *scopeProver) tryFewerClients(ctx context.Context) {
 		return
 	}
 	fewer := dedalus.Role{Name: clients.Name, Nodes: clients.Nodes[:len(clients.Nodes)-1]}
-	if scope, _ := s.prove(ctx, fewer); scope.passes() {
+	instance := s.problem.instance()
+	instance.Resized = []dedalus.Role{fewer}
+	instance.Source, _ = source.WithRoles(ctx, fewer)
+	if scope, _ := s.prove(ctx, instance); scope.passes() {
 		s.known.proveScope(scope, false)
+	}
+}
+
+// leastNodes is the size of the smallest role in which a majority is not everyone.
+const leastNodes = 3
+
+// tryFewerNodes attempts the current limits for growing sizes of the largest role. A size can be too small for the
+// spec, for example for a constant quorum, so a failure does not end the search.
+func (s *scopeProver) tryFewerNodes(ctx context.Context) {
+	if s.problem.Source == nil {
+		return
+	}
+	role := roles.Largest(s.problem.Source)
+	ctx, cancel := meter.WithLimit(ctx, s.brief)
+	defer cancel()
+	for size := leastNodes; role != nil && size < len(role.Nodes) && ctx.Err() == nil && !s.known.decided(); size++ {
+		instance, err := s.problem.instance().Resize(ctx, *role, size)
+		if err != nil {
+			continue
+		}
+		if scope, _ := s.prove(ctx, instance); scope.passes() {
+			s.known.proveScope(scope, false)
+		}
 	}
 }
 
 // proveAndRaise attempts the current limits, and reports whether it has chosen others to try next.
 func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 	var work meter.Work
-	scope, err := s.prove(meter.Counting(ctx, &work))
+	scope, err := s.prove(meter.Counting(ctx, &work), s.problem.instance())
 	r := scope.Proof
 	fails := r.Verdict == prove.Counterexample || err != nil
 	switch {
@@ -137,7 +166,7 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 		if !s.limits.raise() {
 			return false
 		}
-		if next := s.prepare(ctx); next.program != nil {
+		if next := s.prepare(ctx, s.problem.instance()); next.program != nil {
 			s.known.noteUnfinished(next.scope, s.progress)
 		}
 		return scopeGrowth*work <= s.forecast().most

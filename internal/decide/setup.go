@@ -3,6 +3,7 @@ package decide
 import (
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/roles"
 	"molly/verify"
 )
 
@@ -39,6 +40,18 @@ func newSetup(p Problem) *setup {
 // exemptsTransients reports whether the given EFF exempts the transient tuples after time 1.
 func (p Problem) exemptsTransients() bool {
 	return p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil
+}
+
+// instance returns the spec with the nodes that the user has asked for.
+func (s *setup) instance() roles.Instance {
+	return roles.Instance{Source: s.Source, Nodes: s.Nodes, Spec: s.Spec}
+}
+
+// at returns a copy with the nodes and the failure model of another instance.
+func (s *setup) at(instance roles.Instance) *setup {
+	other := *s
+	other.Nodes, other.Spec = instance.Nodes, instance.Spec
+	return &other
 }
 
 // variant returns the problem for another program, such as one with only some invariants.

@@ -2,17 +2,8 @@ package tolerance
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 )
-
-func TestNewNames(t *testing.T) {
-	for last, want := range map[string]string{"c": "e f", "z": "n2 n3", "s9": "s10 s11", "client": "n2 n3"} {
-		if got := strings.Join(newNames(last, []string{"d", "n1"}, 2), " "); got != want {
-			t.Errorf("after %s: got %s, want %s", last, got, want)
-		}
-	}
-}
 
 func TestLargestRoleGrows(t *testing.T) {
 	const rules = `
