@@ -30,6 +30,8 @@ type PropertyVerdict struct {
 	// Scenario violates the invariant or reaches the claim, for the first time at Time.
 	Scenario failure.Scenario
 	Time     int
+	// Spec has the bounds of Scenario if a search of this invariant alone has found it, and is otherwise nil.
+	Spec *failure.Spec
 	// Reason explains, if possible, why an invariant is vacuous or a claim is unreached. ReasonPos is
 	// the source position of the rule or premise responsible.
 	Reason    string

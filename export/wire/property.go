@@ -14,9 +14,11 @@ type PropertyVerdict struct {
 	Status verify.Status        `json:"status"` // the verdict
 	// the scenario that violates the invariant or reaches the claim
 	Scenario *failure.Faults `json:"scenario,omitempty"`
-	Time     int             `json:"time,omitempty"`   // the first time at which that scenario violates the invariant or reaches the claim
-	Reason   string          `json:"reason,omitempty"` // why it is vacuous or unreached
-	Note     string          `json:"note,omitempty"`   // a remark on an invariant that holds
+	Time     int             `json:"time,omitempty"` // the first time at which that scenario violates the invariant or reaches the claim
+	// the bounds of that scenario, if they are not those of the verdict
+	Spec   *Spec  `json:"spec,omitempty"`
+	Reason string `json:"reason,omitempty"` // why it is vacuous or unreached
+	Note   string `json:"note,omitempty"`   // a remark on an invariant that holds
 }
 
 func newProperties(p *datalog.Program, v *verify.Verdict) (list []PropertyVerdict) {
@@ -29,6 +31,9 @@ func newProperties(p *datalog.Program, v *verify.Verdict) (list []PropertyVerdic
 		}
 		if q.Time > 0 {
 			out.Scenario = new(q.Scenario.Faults())
+		}
+		if q.Spec != nil {
+			out.Spec = new(NewSpec(*q.Spec, v.Nodes))
 		}
 		list = append(list, out)
 	}

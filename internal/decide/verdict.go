@@ -58,6 +58,9 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 		c.Verdict = c.known.bounded
 	case byExact, byRandom:
 		c.Verdict, err = c.counterexample(ctx, o.Fix)
+		if err == nil && c.problem.open() && c.turns.plan.has(coverageSearch) && !o.Modest {
+			c.decideOthers(ctx, c.Verdict)
+		}
 	case byProof:
 		if !o.anyWitnesses {
 			c.known.minimizeWitnesses(ctx, min(c.budget.exact, runsPart*c.budget.left()))
