@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/internal/portfolio"
+	"molly/internal/spec/obstacle"
 	"molly/verify/prove"
 )
 
@@ -27,6 +28,14 @@ func (s *scheduler) closest(ctx context.Context) *Scope {
 	ofProgress := next == known.nextRecoveryScope || NeverNames(s.problem.Program) == nil
 	if next != nil && ofProgress && next.Proof.Options.FailureFreeRounds(ctx, s.problem.Program) > 0 {
 		next = nil
+	}
+	// The obstacle of the whole spec can be one of progress alone. That of safety then shows whether a scope can help.
+	failed := known.attempt
+	if !ofProgress && s.problem.mixed() {
+		failed = known.safetyAttempt
+	}
+	if failed != nil && obstacle.SetOf(failed.Obstacle).RefusesTimes() {
+		return nil
 	}
 	grows := whole.Outgrown || (next != nil && s.mayBeEndless())
 	if !s.prover.cut || grows || known.attempt == nil {

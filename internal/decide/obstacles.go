@@ -8,17 +8,15 @@ import (
 	"molly/verify/prove"
 )
 
-// ObstaclesOf returns the obstacles of a proof attempt. It omits that of the lemmas if growing values already
-// explain it.
+// ObstaclesOf returns the obstacles of a proof attempt. It omits that of the lemmas if it only repeats that
+// values grow.
 func ObstaclesOf(r *prove.Result) obstacle.Set {
 	set := obstacle.SetOf(r.Obstacle)
 	set.Ranks = obstacle.OrStated(set.Ranks, r.NoRanks)
 	set.Lemmas = obstacle.OrStated(set.Lemmas, r.NoLemmas)
 	set.Steps = obstacle.OrStated(set.Steps, r.NoSteps)
 	grows := r.Growing != nil && r.Cap != prove.InFlight
-	// Times grow only for the circuit, so the lemmas have another reason to fail. No cap limits times.
-	ownReason := r.Cap == "" && set.Lemmas != nil && set.Lemmas.Kind == obstacle.AbstractViolation
-	if r.Verdict != prove.Unknown || (grows && !ownReason) {
+	if r.Verdict != prove.Unknown || (grows && obstacle.IsGrowth(set.Lemmas)) {
 		set.Lemmas = nil
 	}
 	return set

@@ -90,10 +90,15 @@ func (r *Result) climb(
 func (m *model) coarsest() (*sentset.Model, error) {
 	claims := []datalog.RelID{m.Source.Sometimes()}
 	abstract, err := m.abstraction(level{}, claims)
-	if obstacle.ReadsRound.Has(err) || obstacle.ReadsLocalTime.Has(err) {
+	if needsClocks(err) {
 		return m.abstraction(level{timing: sentset.Clocks}, claims)
 	}
 	return abstract, err
+}
+
+// needsClocks reports whether an untimed system has refused a program because it reads a clock.
+func needsClocks(err error) bool {
+	return obstacle.ReadsRound.Has(err) || obstacle.ReadsLocalTime.Has(err)
 }
 
 // freeLevels lists the levels with free timers that differ under the failure model.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/induction/lead"
 	"molly/internal/induction/lemmas"
@@ -38,6 +39,12 @@ func (x *induction) describeViolation(ctx context.Context, l *lead.Lead) *obstac
 	for _, e := range x.sampler.System.PartErrors {
 		if obstacle.RunFails.Has(violation) && l.Holds(ctx, e.Lit) {
 			return x.describePartError(e)
+		}
+	}
+	if times := x.abstract.Times; times != nil && obstacle.RunFails.Has(violation) {
+		isVague := func(f eval.Conditional) bool { return l.Holds(ctx, f.Lit) }
+		if slices.ContainsFunc(x.sampler.System.Tuples(times.Vague), isVague) {
+			violation = obstacle.VagueTime.New()
 		}
 	}
 	var messages []string

@@ -171,26 +171,40 @@ func (t *Times) findColumns(rules []int) {
 
 // checkColumns refuses the times that get into a relation, or matter, in a way that no rule shows.
 func (t *Times) checkColumns() error {
-	p := t.program
-	for id := range datalog.RelID(len(p.Relations)) {
+	for id := range datalog.RelID(len(t.program.Relations)) {
 		if !t.In(id) {
 			continue
 		}
-		choice := p.Relations[id].Choice
-		optional := choice != nil && choice.Optional
-		countsUses := optional && !choice.Fault.IsDeclared() && choice.Repeats < failure.Unlimited
-		// Two old headers have one image, which would not identify their parts.
-		inParcel := slices.ContainsFunc(p.Parts, func(d datalog.Part) bool { return d.Relation == id || d.Header == id })
-		lasts := slices.ContainsFunc(p.Lasting, func(f datalog.Fact) bool { return f.Relation == id })
-		isInput := func(in datalog.Input) bool { return in.Relation == id }
-		offered := choice == nil && slices.ContainsFunc(p.Inputs, isInput)
-		isLocation := t.isTime(Column{Relation: id})
-		isDistant := slices.Max(t.statedTimes(id)) >= linear.Limit
-		if countsUses || inParcel || lasts || offered || isLocation || p.BuiltIn(id) || isDistant {
-			return obstacle.FixedTimes.In(p.SourceName(id))
+		if use := t.fixedUse(id); use != "" {
+			return &obstacle.Obstacle{Kind: obstacle.FixedTimes, Relations: []string{t.program.SourceName(id)}, Name: use}
 		}
 	}
 	return nil
+}
+
+// fixedUse names a use of a relation that needs the exact values of its times, or returns "".
+func (t *Times) fixedUse(id datalog.RelID) string {
+	p := t.program
+	choice := p.Relations[id].Choice
+	optional := choice != nil && choice.Optional
+	inParcel := func(d datalog.Part) bool { return d.Relation == id || d.Header == id }
+	switch {
+	case optional && !choice.Fault.IsDeclared() && choice.Repeats < failure.Unlimited:
+		return "an input with a limit"
+	case slices.ContainsFunc(p.Parts, inParcel): // two old headers have one image, which would not identify their parts
+		return "a header or a part"
+	case slices.ContainsFunc(p.Lasting, func(f datalog.Fact) bool { return f.Relation == id }):
+		return "also stated by a lasting fact"
+	case choice == nil && slices.ContainsFunc(p.Inputs, func(in datalog.Input) bool { return in.Relation == id }):
+		return "also a may fact"
+	case t.isTime(Column{Relation: id}):
+		return "located by one of them"
+	case p.BuiltIn(id):
+		return "built in"
+	case slices.Max(t.statedTimes(id)) >= linear.Limit:
+		return "also stated by a fact with a very large time"
+	}
+	return ""
 }
 
 // statedTimes returns 0, and the times that the facts of a relation state.

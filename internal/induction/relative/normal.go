@@ -1,6 +1,7 @@
 package relative
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -130,8 +131,8 @@ func (t *Times) normalize(ids []int) (list []*rule, _ error) {
 		}
 		r.separateJoins()
 		r.anchor()
-		if !r.isNormal() || !r.aggregatesFit() {
-			return nil, obstacle.ComputesWithTimes.At(r.Pos)
+		if why := cmp.Or(r.abnormality(), r.unfitAggregate()); why != "" {
+			return nil, why.At(r.Pos)
 		}
 		if !r.isSmall() {
 			return nil, obstacle.OverflowingTimes.At(r.Pos)
@@ -211,8 +212,8 @@ func (r *rule) weightOf(l datalog.Literal) (weight int64) {
 	return weight
 }
 
-// aggregatesFit reports whether the aggregates of a rule have results that follow from the images.
-func (r *rule) aggregatesFit() bool {
+// unfitAggregate returns why the result of an aggregate does not follow from the images, or "" if all do.
+func (r *rule) unfitAggregate() obstacle.Kind {
 	aggregates, groupsByTime := 0, false
 	for i, h := range r.Head.Args {
 		isTime := r.times.isTime(Column{Relation: r.Head.Relation, Index: i})
@@ -220,12 +221,15 @@ func (r *rule) aggregatesFit() bool {
 		case h.Aggregate == datalog.NoAggregate:
 			groupsByTime = groupsByTime || isTime
 		case h.Aggregate == datalog.Sum: // it has a term for each real instance
-			return false
+			return obstacle.SumsWithTimes
 		case h.Aggregate == datalog.Count && (isTime || r.mentionsTime(h.Term)):
-			return false
+			return obstacle.CountsTimes
 		default:
 			aggregates++
 		}
 	}
-	return aggregates <= 1 || !groupsByTime
+	if aggregates > 1 && groupsByTime {
+		return obstacle.GroupsByTimes
+	}
+	return ""
 }

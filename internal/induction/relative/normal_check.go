@@ -5,11 +5,18 @@ import (
 
 	"molly/datalog"
 	"molly/internal/spec/linear"
+	"molly/internal/spec/obstacle"
 )
 
-// isNormal reports whether a rule has the form that the argument of this package assumes.
-func (r *rule) isNormal() bool {
-	return r.bindsEachTimeOnce() && r.targetsAreShifts() && r.comparisonsAreRelative()
+// abnormality returns why a rule lacks the form that the argument of this package assumes, or "" if it has that.
+func (r *rule) abnormality() obstacle.Kind {
+	switch {
+	case !r.bindsEachTimeOnce(), !r.targetsAreShifts():
+		return obstacle.ComputesWithTimes
+	case !r.comparisonsAreRelative():
+		return obstacle.ComparesTimes
+	}
+	return ""
 }
 
 // bindsEachTimeOnce reports whether each time in a positive atom is a wildcard, or a variable that no other

@@ -42,7 +42,7 @@ func (t *Times) replace(rules []*rule) error {
 	for i, r := range rules {
 		heads[i], branches[i] = w.branchesOf(r)
 		if branches[i] == nil {
-			return obstacle.ComputesWithTimes.At(r.Pos)
+			return obstacle.ManyTimeCases.At(r.Pos)
 		}
 	}
 	for i, r := range rules {

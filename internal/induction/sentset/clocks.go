@@ -87,7 +87,7 @@ func (m *Model) makeRelative(rules []int) (err error) {
 	}
 	for c := range m.Caps {
 		if _, isTime := m.Times.Floor(c); isTime {
-			return obstacle.FixedTimes.In(p.SourceName(c.Relation))
+			return &obstacle.Obstacle{Kind: obstacle.FixedTimes, Relations: []string{p.SourceName(c.Relation)}, Name: "capped"}
 		}
 	}
 	return nil

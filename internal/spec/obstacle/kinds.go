@@ -92,7 +92,8 @@ const (
 	AbstractViolation Kind = "in its abstract system {cause}, but no concrete run was found that confirms this"
 	FailsAfter        Kind = "{cause} after the delivery of {all relations}"
 	InvariantFails    Kind = "the invariant {quoted} fails"
-	RunFails          Kind = "a rule overflows, aborts or needs a time that is too old to be known"
+	RunFails          Kind = "a rule overflows or aborts"
+	VagueTime         Kind = "a rule needs a time that is too old to be known"
 
 	OrphanedPart Kind = "its abstract system can send {relations} without {name}, its header by {pos}; " +
 		"give the rule of {relations} the premises of the rule of {name}"
@@ -122,9 +123,15 @@ const (
 	LargeWindow    Kind = "the formula for a stuck state is too large"
 	Overrun        Kind = "the protocol may exceed a cap without a fault or a may input, so the cap could hide a livelock"
 
-	ComputesWithTimes Kind = "the clause at {pos} does more with a time than add a duration, compare it or take its max or min"
+	ComputesWithTimes Kind = "the clause at {pos} computes a value from a time other than by adding a duration"
+	ComparesTimes     Kind = "the clause at {pos} compares times other than by their difference"
+	ManyTimeCases     Kind = "the clause at {pos} has too many premises that depend on times"
+	CountsTimes       Kind = "the clause at {pos} counts times"
+	SumsWithTimes     Kind = "the clause at {pos} has a sum over tuples with times"
+	GroupsByTimes     Kind = "the clause at {pos} has several aggregates for each time"
 	OverflowingTimes  Kind = "the clause at {pos} computes with a time, and could overflow in a late round"
-	FixedTimes        Kind = "{relations} holds times, but is also an input, a lasting fact, a capped relation or a message with parts"
+	FixedTimes        Kind = "{relations} holds times, but is {name}"
+	TimedProgress     Kind = "progress depends on time ({cause}), and lemmas with times prove only safety"
 	ReadsLocalTime    Kind = "the program reads {relations}"
 	ReadsRound        Kind = "the clause at {pos} depends on the number of the round"
 	StoresRemotely    Kind = "the clause at {pos} stores a tuple at another node"

@@ -17,12 +17,19 @@ import (
 	"molly/verify/prove"
 )
 
-// proofObstacle names the obstacles. reason words that of the whole attempt, which can be about some growing
-// relations. Those of all further searches but the first get the topic rest.
-func (s *Summary) proofObstacle(reason string, growing []string, further obstacle.Set, rest scope.Topic) {
-	if reason != "" {
-		s.Add(scope.Obstacle, "there is no proof: %s%s", reason, s.origin(growing))
+// proofObstacle names the obstacles. That of the whole attempt can be about some growing relations. Those of all
+// further searches but the first get the topic rest.
+func (s *Summary) proofObstacle(o obstacle.Set, growing []string, rest scope.Topic) {
+	switch {
+	case o.RefusesTimes():
+		// The exact search blames the first rule that stores a time, although lemmas may support it.
+		s.Add(scope.Obstacle, "there is no proof: the times of this spec need lemmas, but %v", o.Lemmas)
+		s.Add(scope.Details, "The exact search for a proof gave up, because %v%s", o.Proof, s.origin(growing))
+		o.Lemmas, o.Ranks = nil, nil
+	case o.Proof != nil:
+		s.Add(scope.Obstacle, "there is no proof: %v%s", o.Proof, s.origin(growing))
 	}
+	const lemmasFail = "the search for lemmas gave up"
 	topic := scope.Obstacle
 	add := func(failure string, why *obstacle.Obstacle) {
 		if why != nil {
@@ -30,9 +37,13 @@ func (s *Summary) proofObstacle(reason string, growing []string, further obstacl
 			topic = rest
 		}
 	}
-	add("renumbering the growing values gave no proof", further.Ranks)
-	add("the search for lemmas gave up", further.Lemmas)
-	add("interleaved steps cannot decide this spec", further.Steps)
+	if obstacle.IsRefusal(o.Lemmas) { // it names a rule that the user can change
+		add(lemmasFail, o.Lemmas)
+		o.Lemmas = nil
+	}
+	add("renumbering the growing values gave no proof", o.Ranks)
+	add(lemmasFail, o.Lemmas)
+	add("interleaved steps cannot decide this spec", o.Steps)
 }
 
 // origin returns an aside on the first rule that computes a value for some growing relations. If they only
@@ -66,7 +77,7 @@ func (s *Summary) searchObstacle(v *verify.Verdict, a *decide.Answer) {
 		o.Steps = nil // that search is only for asynchronous networks, so nothing in the spec is to blame
 	}
 	// The result of a large spec must fit a screen.
-	s.proofObstacle(obstacle.Text(o.Proof), decide.Growing(a), o, scope.Details)
+	s.proofObstacle(o, decide.Growing(a), scope.Details)
 	if v.Kind != verify.Certified || decide.TooLarge(a.Limit) {
 		s.largestRelation(scope.Obstacle, v.Simulated)
 	} else {

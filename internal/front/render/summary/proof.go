@@ -3,6 +3,7 @@ package summary
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/failure"
@@ -10,6 +11,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
 	"molly/internal/spec/claim"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -41,6 +43,9 @@ func (s *Summary) provedProperties(r *prove.Result, c *claim.Claim, properties [
 		case !q.Reached || q.Trivial != nil:
 			row.set(Vacuous, "")
 			row.explain(s.whyVacuous(r, q))
+			if q.Transient != nil && q.Trivial == nil && len(r.Options.Caps) == 0 {
+				s.adviseOnEmptyWait(q.Transient.Relation)
+			}
 		case q.Kind == datalog.PostProperty && r.Recovery == prove.UnknownRecovery:
 			row.set(Proved, ": holds eventually after %s stop", c.Stopping())
 		case q.Within > 0:
@@ -81,6 +86,13 @@ func (s *Summary) whyVacuous(r *prove.Result, q prove.Property) (reason string, 
 		}
 	}
 	return "no covered run exercises one of its rules", at
+}
+
+// adviseOnEmptyWait gives the invariant for a transient relation that no run has a tuple of.
+func (s *Summary) adviseOnEmptyWait(id datalog.RelID) {
+	r := s.subject.Program.Relations[id]
+	columns := strings.Join(slices.Repeat([]string{"_"}, r.Arity()), ", ")
+	s.advise(fmt.Sprintf("if %s should stay empty, state that instead of transient: never(%[1]q) :- %[1]s(%s);", r.Name, columns), "")
 }
 
 // provedProgress records a proof of only the progress properties of the spec as written.
@@ -151,7 +163,9 @@ func (s *Summary) failedProof(r *prove.Result) {
 	if r.Latches > 0 {
 		s.Add(scope.Details, "%s", Size(r))
 	}
-	s.proofObstacle(r.Reason, r.Growing, decide.ObstaclesOf(r), scope.Obstacle)
+	obstacles := decide.ObstaclesOf(r)
+	obstacles.Proof = obstacle.OrStated(obstacles.Proof, r.Reason)
+	s.proofObstacle(obstacles, r.Growing, scope.Obstacle)
 	s.adviseAfterProof(r)
 }
 
