@@ -48,7 +48,7 @@ func abstractVerdicts(t *testing.T, name string, p *datalog.Program, o Options, 
 	outcome := "violation"
 	for _, l := range m.freeLevels(sentset.Untimed) {
 		ctx, cancel := meter.WithLimit(t.Context(), work)
-		x, err := newInduction(ctx, m, p, attempt{level: l, symmetric: true})
+		x, err := newInduction(ctx, m, p, attempt{level: l, symmetry: sample.FromSamples})
 		if err == nil {
 			_, err = x.search.Prove(ctx)
 		}

@@ -7,6 +7,7 @@ import (
 	"molly/circuit"
 	"molly/internal/induction/check"
 	"molly/internal/induction/lemmas"
+	"molly/internal/induction/sample"
 	"molly/internal/induction/sentset"
 	"molly/internal/portfolio"
 	"molly/verify"
@@ -51,8 +52,8 @@ func (x *induction) checked(err error) error {
 
 // blameSymmetry returns the error for a wrong result of the search, which only a false symmetry excuses.
 func (x *induction) blameSymmetry(err error) error {
-	if len(x.sampler.Symmetry.Images) > 1 {
-		return errAsymmetric
+	if x.sampler.Guessed > sample.NoSymmetry {
+		return &asymmetryError{x.sampler.Guessed}
 	}
 	return &verify.InternalError{Text: "the search for lemmas has a wrong result: " + err.Error()}
 }

@@ -39,7 +39,7 @@ func (r *Result) refine(
 	if err != nil {
 		return nil, err
 	}
-	a := &attempt{symmetric: true}
+	a := &attempt{symmetry: sample.FromSamples}
 	if coarsest.Timing == sentset.Untimed {
 		a.progress = progress
 	}
@@ -68,9 +68,10 @@ func (r *Result) climb(
 		spurious := errors.As(err, &last)
 		grows := errors.Is(err, sample.ErrTooLarge) && work < briefGrowth
 		imprecise := spurious || grows || errors.Is(err, errNoWitness) || errors.Is(err, errStuck)
+		asymmetry, isAsymmetric := errors.AsType[*asymmetryError](err)
 		switch {
-		case errors.Is(err, errAsymmetric):
-			a.symmetric = false
+		case isAsymmetric:
+			a.symmetry = asymmetry.guess - 1
 		case len(levels) > 1 && imprecise:
 			levels = levels[1:]
 		case errors.Is(err, sample.ErrTooLarge) && slices.Contains(levels[1:], counted):

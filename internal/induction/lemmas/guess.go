@@ -78,6 +78,9 @@ func (g *guesser) cover(cause cube, first literal) cube {
 	const voters = 200
 	c := cube{first}
 	for g.witness(c) != unseen {
+		if len(c) > len(cause) { // a witness of an earlier cube was a new image of a sample, and satisfies the cause
+			return cause
+		}
 		left := slices.Collect(g.matches(&g.hot, c, 0, voters))
 		best, fewest := first, len(left)
 		for _, l := range cause {

@@ -17,7 +17,7 @@ type Invariant struct {
 func (s *Search) export(needed []*lemma) *Invariant {
 	var cubes []cube
 	for _, l := range needed {
-		cubes = append(cubes, l.orbit...)
+		cubes = append(cubes, l.orbit.cubes...)
 	}
 	slices.SortFunc(cubes, func(a, b cube) int { return cmp.Or(len(a)-len(b), slices.Compare(a, b)) })
 	inv, numbers := &Invariant{}, map[int]int{}

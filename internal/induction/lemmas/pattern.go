@@ -249,19 +249,3 @@ func (v *vocabulary) row(state sample.State) sample.Bits {
 func (v *vocabulary) renamed(l literal, renaming int) literal {
 	return literal(2*v.patterns[l.pattern()].images[renaming]) | l&1
 }
-
-// orbit returns the distinct images of a cube, beginning with itself.
-func (v *vocabulary) orbit(c cube, renamings int) (list []cube) {
-	for renaming := range renamings {
-		image := make(cube, len(c))
-		for i, l := range c {
-			image[i] = v.renamed(l, renaming)
-		}
-		slices.Sort(image)
-		image = slices.Compact(image)
-		if !slices.ContainsFunc(list, func(other cube) bool { return slices.Equal(other, image) }) {
-			list = append(list, image)
-		}
-	}
-	return list
-}

@@ -22,6 +22,7 @@ type tester struct {
 type testedCube struct {
 	cube  cube
 	lemma *lemma
+	index int // in the orbit
 }
 
 func newTester(v *vocabulary) tester {
@@ -29,8 +30,8 @@ func newTester(v *vocabulary) tester {
 }
 
 func (t *tester) add(l *lemma) {
-	for _, image := range l.orbit {
-		t.cubes = append(t.cubes, testedCube{image, l})
+	for i, image := range l.orbit.cubes {
+		t.cubes = append(t.cubes, testedCube{image, l, i})
 		for _, literal := range image {
 			if p := literal.pattern(); !t.used.Has(p) {
 				t.used.Add(p)
@@ -75,6 +76,7 @@ func (s *Search) refuteBy(refuter *sample.Sample) {
 		if l := tested.lemma; !holds && !l.refuted {
 			l.refuted, l.obligations = true, nil
 			s.solver.withdraw(l)
+			s.recall(l.orbit, tested.index, refuter)
 		}
 	}
 	s.work += meter.Work(len(s.tester.cubes) / 4)

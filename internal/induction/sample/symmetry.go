@@ -8,19 +8,38 @@ import (
 	"molly/internal/induction/sentset"
 )
 
-// maxRenamings limits a group, because each lemma has a copy for each of its elements.
-const maxRenamings = 24
+// maxListed limits the subgroup whose renamings are listed, because the search tests each guess under all of them.
+const maxListed = 24
 
-// Symmetry is a group of renamings of strings that seem to map runs to runs. It is only a guess: the
-// check of a proof does not use it. The universe is closed under it.
+// Symmetry is a group of renamings of strings that seem to map runs to runs. It has every permutation within each of
+// some classes. It is only a guess: the check of a proof does not use it. The universe is closed under it.
+//
+// Seven symmetric nodes have 5,040 renamings. So only a subgroup is listed, and after it the swaps that it lacks.
 type Symmetry struct {
-	// Images has, by renaming and tuple, the renamed tuple. Renaming 0 is the identity.
+	// Images has, by listed renaming and tuple, the renamed tuple. Renaming 0 is the identity.
 	Images  [][]uint16
 	Inverse []int
+	// Swaps has listed renamings that generate the group. It is nil if the whole group is listed.
+	Swaps []int
 
 	model     *sentset.Model
 	renamings []renaming
+	classes   classes
 }
+
+// classes maps each string that is symmetric to an earlier one to the first of its class.
+type classes map[datalog.Value]datalog.Value
+
+// swaps returns, in a fixed order, the renamings that exchange a string with the first of its class.
+func (c classes) swaps() (list []renaming) {
+	for _, v := range slices.SortedFunc(maps.Keys(c), datalog.Value.Compare) {
+		list = append(list, renaming{v: c[v], c[v]: v})
+	}
+	return list
+}
+
+// Class returns the first value that is symmetric to one, which can be that value itself.
+func (y *Symmetry) Class(v datalog.Value) datalog.Value { return renaming(y.classes).of(v) }
 
 // renaming has only the strings that it moves.
 type renaming map[datalog.Value]datalog.Value
@@ -52,74 +71,28 @@ func (r renaming) then(next renaming) renaming {
 	return both
 }
 
-func newSymmetry(m *sentset.Model, group []renaming) *Symmetry {
-	y := &Symmetry{model: m, renamings: group, Images: make([][]uint16, len(group))}
-	for _, r := range group {
-		y.Inverse = append(y.Inverse, slices.IndexFunc(group, func(s renaming) bool { return len(r.then(s)) == 0 }))
+func newSymmetry(m *sentset.Model, c classes) *Symmetry {
+	listed, swaps := []renaming{{}}, c.swaps()
+	var unlisted []renaming
+	for _, swap := range swaps {
+		if larger := generate(append(slices.Clip(listed), swap)); larger != nil {
+			listed = larger
+		} else {
+			unlisted = append(unlisted, swap)
+		}
+	}
+	listed = append(listed, unlisted...)
+	y := &Symmetry{model: m, renamings: listed, classes: c, Images: make([][]uint16, len(listed))}
+	for _, r := range listed {
+		y.Inverse = append(y.Inverse, slices.IndexFunc(listed, func(s renaming) bool { return len(r.then(s)) == 0 }))
+	}
+	if unlisted == nil {
+		return y
+	}
+	for _, swap := range swaps {
+		y.Swaps = append(y.Swaps, slices.IndexFunc(listed, func(r renaming) bool { return maps.Equal(r, swap) }))
 	}
 	return y
-}
-
-// guessGroup takes two strings to be symmetric if the first round treats them alike, and so do the
-// rules. Package symmetry is stricter: it rejects an order of names even if that only breaks ties.
-func guessGroup(first *sentset.System) []renaming {
-	tuples, keys, names := firstTuples(first), map[string]bool{}, map[datalog.Value]bool{}
-	for _, t := range tuples {
-		keys[t.Key()] = true
-		for _, v := range t.Args {
-			names[v] = v.Type() == datalog.Text
-		}
-	}
-	excludeConstants(first.Model, names)
-	maps.DeleteFunc(names, func(_ datalog.Value, free bool) bool { return !free })
-	sorted := slices.SortedFunc(maps.Keys(names), datalog.Value.Compare)
-	group := []renaming{{}}
-	for i, b := range sorted {
-		for _, a := range sorted[:i] {
-			swap := renaming{a: b, b: a}
-			if slices.ContainsFunc(tuples, func(t sentset.Tuple) bool { return !keys[swap.tuple(t).Key()] }) {
-				continue
-			}
-			if larger := generate(append(slices.Clip(group), swap)); larger != nil {
-				group = larger
-			}
-		}
-	}
-	return group
-}
-
-// firstTuples lists the nodes, the inputs and the possible tuples of a round.
-func firstTuples(s *sentset.System) (list []sentset.Tuple) {
-	for _, name := range s.Model.Nodes {
-		list = append(list, sentset.Tuple{Kind: sentset.Running, Args: []datalog.Value{datalog.String(name)}})
-	}
-	for _, in := range s.Inputs {
-		list = append(list, in.Tuple)
-	}
-	for id := range datalog.RelID(len(s.Model.Program.Relations)) {
-		breaksTies := s.Model.Program.Relations[id].Purpose == datalog.RejectedHelper
-		if breaksTies || !s.Model.Tracks(id) {
-			continue
-		}
-		for _, f := range s.Tuples(id) {
-			list = append(list, sentset.Tuple{Kind: sentset.Stored, Relation: id, Args: f.Args})
-		}
-	}
-	return list
-}
-
-// excludeConstants unmarks the strings that some rule names.
-func excludeConstants(m *sentset.Model, names map[datalog.Value]bool) {
-	for _, r := range m.Program.Rules {
-		for _, h := range r.Head.Args {
-			names[h.Term.Value] = false
-		}
-		for _, l := range r.Body {
-			for _, t := range append([]datalog.Term{l.Left, l.Right}, l.Atom.Args...) {
-				names[t.Value] = false
-			}
-		}
-	}
 }
 
 // generate returns the group of some renamings, or nil if it is too large.
@@ -132,7 +105,7 @@ func generate(generators []renaming) []renaming {
 				group = append(group, product)
 			}
 		}
-		if len(group) > maxRenamings {
+		if len(group) > maxListed {
 			return nil
 		}
 	}
