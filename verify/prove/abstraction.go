@@ -2,6 +2,7 @@ package prove
 
 import (
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 	"molly/internal/induction/lemmas"
@@ -73,6 +74,7 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 		a.Tuples = append(a.Tuples, words)
 	}
 	inv := &Invariant{State: [][]string{}, Clauses: append([][]int{}, found.Clauses...), Abstraction: a}
+	inv.harvests = append(slices.Clip(x.search.Seeds.Harvests), found.Harvest)
 	for _, form := range found.Forms {
 		inv.labels = append(inv.labels, []string{x.label(form)})
 	}

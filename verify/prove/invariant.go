@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/induction/lemmas"
 	"molly/verify/prove/internal/ic3"
 	"molly/verify/prove/internal/proofcheck"
 )
@@ -49,6 +50,8 @@ type Invariant struct {
 	Abstraction *Abstraction `json:"abstraction,omitempty"`
 
 	labels [][]string // State in the terms of the source; nil if it was read from a certificate
+	// harvests has the lemmas of this proof and of the smaller ones that have seeded it; see [Options.Smaller].
+	harvests []*lemmas.Harvest
 }
 
 // Ranking describes how a proof renumbers the values of a counter that grows forever.

@@ -18,7 +18,7 @@ func (s *Search) essential(ctx context.Context, lemmas []*lemma) ([]*lemma, erro
 	solver := newSolver(s.gates)
 	var kept []*lemma
 	for _, l := range lemmas {
-		copied := &lemma{cube: l.cube, orbit: l.orbit}
+		copied := &lemma{cube: l.cube, orbit: l.orbit, isSeed: l.isSeed}
 		solver.assume(copied)
 		kept = append(kept, copied)
 	}

@@ -10,7 +10,8 @@ import (
 // Invariant is the result of a search, which is yet to be checked.
 type Invariant struct {
 	check.Invariant
-	Forms []Form // by set
+	Forms   []Form // by set
+	Harvest *Harvest
 }
 
 // export lists all symmetric copies of some lemmas, the shortest first.
@@ -20,7 +21,7 @@ func (s *Search) export(needed []*lemma) *Invariant {
 		cubes = append(cubes, l.orbit.cubes...)
 	}
 	slices.SortFunc(cubes, func(a, b cube) int { return cmp.Or(len(a)-len(b), slices.Compare(a, b)) })
-	inv, numbers := &Invariant{}, map[int]int{}
+	inv, numbers := &Invariant{Harvest: s.harvest(needed)}, map[int]int{}
 	for _, c := range slices.CompactFunc(cubes, slices.Equal) {
 		var clause []int
 		for _, l := range c {

@@ -38,6 +38,9 @@ func (c cube) key() string {
 	return string(key)
 }
 
+// key identifies an orbit, whichever cube it begins with.
+func (o orbit) key() string { return slices.MinFunc(o.cubes, slices.Compare).key() }
+
 func (s *Search) orbitOf(c cube) (o orbit) {
 	v, y, seen := s.vocabulary, s.sampler.Symmetry, map[string]bool{}
 	add := func(image cube) (isNew bool) {
