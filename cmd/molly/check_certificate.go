@@ -18,6 +18,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
+	"molly/internal/front/bysize"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/render/scope"
@@ -98,6 +99,10 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	if err == nil {
 		err = k.check(ctx, program, c, &proof)
 	} else if errors.Is(err, certify.ErrNoCertificate) {
+		if file, _ := os.ReadFile(name); bysize.IsCertificate(file) { // ReadCertificate has checked its type and size
+			p.End()
+			return t.checkSizes(ctx, k, program, name, file)
+		}
 		var other error
 		if unbounded, other = k.checkUnbounded(ctx, program, name); !errors.Is(other, prove.ErrOtherFormat) {
 			err = other
@@ -109,10 +114,8 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	p.End()
 	var invalid *certify.InvalidError
 	switch {
-	case errors.As(err, &invalid) && k.sources.json:
-		return cmp.Or(wire.Encode(&t.Out, wire.InvalidCertificate(invalid.Text)), ended(exitCounterexample))
 	case errors.As(err, &invalid):
-		return cmp.Or(text.Invalid(&t.Out, t.style, invalid.Text), ended(exitCounterexample))
+		return t.reject(k, invalid.Text)
 	case err != nil:
 		return err
 	}
@@ -166,6 +169,14 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	return wire.Encode(&t.Out, out.Within(k.scope))
 }
 
+// reject ends the command for an invalid certificate.
+func (t *tool) reject(k *certificateCheck, reason string) error {
+	if k.sources.json {
+		return cmp.Or(wire.Encode(&t.Out, wire.InvalidCertificate(reason)), ended(exitCounterexample))
+	}
+	return cmp.Or(text.Invalid(&t.Out, t.style, reason), ended(exitCounterexample))
+}
+
 // checkUnbounded reads and checks a certificate from prove.
 func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Program, name string) (*prove.Certificate, error) {
 	file, err := os.ReadFile(name) // ReadCertificate has checked its type and size
@@ -176,15 +187,20 @@ func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Pr
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be read as a certificate: %w", quote(name), err)
 	}
+	return c, k.checkProof(ctx, program, c)
+}
+
+// checkProof checks a certificate from prove against the program and the requested failure model.
+func (k *certificateCheck) checkProof(ctx context.Context, program *molly.Program, c *prove.Certificate) (err error) {
 	if k.cnf != "" || k.lrat != "" {
-		return nil, usageError("--cnf and --lrat require a certificate from verify; to cross-check prove, use compile --to aiger")
+		return usageError("--cnf and --lrat require a certificate from verify; to cross-check prove, use compile --to aiger")
 	}
 	k.scope, err = checkSelected(ctx, program, c)
 	if err == nil && (k.settle || k.asked) {
 		issued := edition.Matching(ctx, program.Program, certify.Identity, c.Program)
 		err = k.checkRequest(issued.Datalog(), c, program.ExpandRoles(k.spec.Settings()))
 	}
-	return c, err
+	return err
 }
 
 // checkSelected checks a certificate against the whole program, and then against the part that

@@ -46,9 +46,14 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 	if err != nil {
 		return nil, err
 	}
+	f.adopt(c, e)
+	return e, nil
+}
+
+// adopt completes the options for a session, and gives that the warnings of a proof.
+func (f *unboundedFlags) adopt(c *cobra.Command, e *session) {
 	e.warnings = proving.Warnings(e.Question, unusedFlags(c, "bounded searches such as verify", "eot", "eff"))
 	f.Options = proving.Options(e.Question, f.Options)
-	return e, nil
 }
 
 // showProgress reports progress until the returned function is called.
@@ -103,6 +108,7 @@ type proveFlags struct {
 	strict, showProof bool
 	verbose           bool
 	certificate       certificate
+	sizes             sizesFlag
 }
 
 func (t *tool) proveCommand() *cobra.Command {
@@ -113,6 +119,7 @@ func (t *tool) proveCommand() *cobra.Command {
 	f.sources.registerJSON(c)
 	t.RegisterWerror(c)
 	f.unbounded.register(c)
+	f.sizes.register(c)
 	f.certificate.register(c)
 	flags := c.Flags()
 	flags.BoolVar(&f.strict, "strict", false, strictUsage)
@@ -123,24 +130,20 @@ func (t *tool) proveCommand() *cobra.Command {
 }
 
 func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
+	if f.sizes.Counts != nil {
+		return t.proveSizes(c, f, files)
+	}
 	start := time.Now()
 	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)
-	err = cmp.Or(err, f.certificate.validate())
-	if err != nil {
+	if err := cmp.Or(err, f.certificate.validate()); err != nil {
 		return err
 	}
-	if f.certificate.file != "" && len(f.sources.invariants) > 0 && len(e.Datalog().Claims()) > 0 {
-		return usageError("--certificate covers no sometimes claim: remove --invariant %s",
-			quote(e.Datalog().Claims()[0].Name))
+	if err := f.checkClaims(e); err != nil {
+		return err
 	}
 	t.trace = &worktrace.Trace{}
 	ctx := t.trace.Attach(c.Context())
-	end := f.unbounded.showProgress(t)
-	f.unbounded.PreferClauses = f.showProof
-	f.unbounded.SearchLonger = c.Flags().Changed("timeout")
-	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
-	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings}
-	a.HidesWitnesses = !f.sources.json && !f.verbose && !e.Datalog().OnlyClaims()
+	a, end := f.newAttempt(c, e)
 	f.reportInterim(e, a)
 	err = a.Run(ctx, f.unbounded.Options)
 	end()
@@ -165,6 +168,26 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 		err = searches.Write(&e.Out, t.trace)
 	}
 	return cmp.Or(err, ended(code))
+}
+
+// checkClaims rejects a certificate for a selected claim.
+func (f *proveFlags) checkClaims(e *session) error {
+	if f.certificate.file != "" && len(f.sources.invariants) > 0 && len(e.Datalog().Claims()) > 0 {
+		return usageError("--certificate covers no sometimes claim: remove --invariant %s",
+			quote(e.Datalog().Claims()[0].Name))
+	}
+	return nil
+}
+
+// newAttempt completes the options of the search, and shows its progress until end is called.
+func (f *proveFlags) newAttempt(c *cobra.Command, e *session) (_ *proving.Attempt, end func()) {
+	end = f.unbounded.showProgress(e.tool)
+	f.unbounded.PreferClauses = f.showProof
+	f.unbounded.SearchLonger = c.Flags().Changed("timeout")
+	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
+	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings}
+	a.HidesWitnesses = !f.sources.json && !f.verbose && !e.Datalog().OnlyClaims()
+	return a, end
 }
 
 // conclude grades the result of the search, and then minimizes its counterexample or writes its certificate.

@@ -37,6 +37,7 @@ type verifyFlags struct {
 	page        pageFlag
 	path        traceFlags
 	against     againstFlag
+	sizes       sizesFlag
 
 	// These are for watch.
 	preview func(context.Context, *molly.Program, molly.Options) // precedes the search; may be nil
@@ -65,6 +66,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&f.verbose, "verbose", false,
 		"print every step of the cause, or the witnesses and the size of a pass; and the work of each search")
 	f.registerReach(c)
+	f.sizes.register(c)
 	f.against.register(c)
 	f.certificate.register(c)
 	f.picture.Register(c, "the counterexample")
@@ -82,6 +84,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		return err
 	}
 	t.Output.Fold = !f.verbose && c.Flags().Lookup("verbose") != nil // watch lacks the flag
+	if f.sizes.Counts != nil {
+		return t.verifySizes(c, f, files)
+	}
 	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recoverySearch(c, t.Output.Format)}
 	f.choose = func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 		if f.preview != nil {

@@ -77,11 +77,21 @@ func (r *report) json(ctx context.Context) error {
 	if err := r.list.printRest(); err != nil {
 		return err
 	}
+	out, err := r.document(ctx)
+	if err != nil {
+		return err
+	}
+	out.Searches = searches.Of(r.trace)
+	return wire.Encode(&r.Out, out)
+}
+
+// document returns the JSON form of the result, without the work of its searches.
+func (r *report) document(ctx context.Context) (*wire.Verify, error) {
 	var why text.Explained
 	if r.list == nil && len(r.verdict.Findings) > 0 {
 		var err error
 		if why, err = r.explained(ctx); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	out := r.outcome.Document(ctx, why)
@@ -94,8 +104,7 @@ func (r *report) json(ctx context.Context) error {
 		}
 		out.Further.Command = further.Command(r.Subject())
 	}
-	out.Searches = searches.Of(r.trace)
-	return wire.Encode(&r.Out, out)
+	return &out, nil
 }
 
 func (r *report) result() text.Search { return r.outcome.Search }

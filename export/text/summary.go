@@ -2,7 +2,10 @@ package text
 
 import (
 	"io"
+	"slices"
+	"strings"
 
+	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/front/render/scope"
 	"molly/internal/front/render/summary"
@@ -15,8 +18,10 @@ const topicWidth = len(scope.Exclusion + "  ")
 
 // summarized returns the subject of a summary, given a warning that may hide a violation.
 func (s Subject) summarized(doubt string) summary.Subject {
+	isRole := func(definition string) bool { return strings.HasPrefix(definition, dedalus.RolePrefix) }
 	return summary.Subject{
 		Name: s.Name(), Program: s.Program, Outcomes: s.Outcomes, Doubt: doubt, Prove: s.ClaimCommand,
+		HasSizes: slices.ContainsFunc(s.Define, isRole),
 		Run: func(spec failure.Spec, faults failure.Scenario) string {
 			under := s
 			under.Spec = spec

@@ -18,9 +18,9 @@ type document struct {
 
 // documents lists the output types of every command.
 var documents = []document{
-	{"verify", []any{Verify{}, Listed{}}},
-	{"prove", []any{Prove{}}},
-	{"check-certificate", []any{CheckCertificate{}}},
+	{"verify", []any{Verify{}, Listed{}, Sizes{}}},
+	{"prove", []any{Prove{}, Sizes{}}},
+	{"check-certificate", []any{CheckCertificate{}, CheckSizes{}}},
 	{"run", []any{Run{}}},
 	{"check", []any{Check{}}},
 	{"lint", []any{Lint{}}},

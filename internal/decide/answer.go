@@ -86,11 +86,12 @@ type Options struct {
 	// Progress, if set, receives a description of the current step.
 	Progress func(string)
 
-	anyWitnesses  bool     // see [WithAnyWitnesses]
-	plan          plan     // replaces the default; see [Options.searches]
-	prompt        bool     // see [Prompt]
-	effortIfLarge int      // see [SamplingIfLarge]
-	observer      Observer // see [WithObserver]
+	anyWitnesses  bool          // see [WithAnyWitnesses]
+	plan          plan          // replaces the default; see [Options.searches]
+	prompt        bool          // see [Prompt]
+	effortIfLarge int           // see [SamplingIfLarge]
+	observer      Observer      // see [WithObserver]
+	smaller       *prove.Result // see [WithSmaller]
 }
 
 // Answer is the result for a problem.

@@ -49,7 +49,7 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 // decide runs the searches, and checks their findings.
 func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
 	s.known.lacksProof(obstacle.OrStated(nil, o.NoProof))
-	s.prover.recovery = o.Recovery
+	s.prover.recovery, s.prover.smaller = o.Recovery, o.smaller
 	s.problem.Seed = cmp.Or(o.Seed, s.problem.Seed)
 	s.status.send, s.status.observer = o.Progress, o.observer
 	s.status.report()

@@ -17,6 +17,7 @@ type prover struct {
 	problem  *setup
 	known    *findings
 	recovery RecoverySearch
+	smaller  *prove.Result        // see [WithSmaller]
 	recovers func(RecoverySearch) // is called once the proof lacks only its recovery time
 
 	cut         bool               // the end of the effort has stopped it
@@ -24,12 +25,27 @@ type prover struct {
 	recoveryCut bool               // see [RecoveryUnfinished]
 }
 
+// WithSmaller returns the options with a proof of the same spec in which one role has fewer nodes. It may be nil.
+func WithSmaller(o Options, proof *prove.Result) Options {
+	o.smaller = proof
+	return o
+}
+
+// SeededBy is [WithSmaller] for the options of a proof. If only lemmas have proved the smaller instance in time, the
+// other provers will hardly prove a larger one.
+func SeededBy(o prove.Options, smaller *prove.Result) prove.Options {
+	if smaller != nil && ByLemmas(smaller) {
+		o.Smaller, o.PreferLemmas = smaller, true
+	}
+	return o
+}
+
 // run attempts a proof for all bounds.
 func (s *prover) run(ctx context.Context) {
 	p := s.problem
 	// A proof without a recovery time says nothing about a given EOT.
 	o := prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe}
-	whole, _ := s.known.attemptProof(ctx, p.Program, o) // it records a fatal error
+	whole, _ := s.known.attemptProof(ctx, p.Program, SeededBy(o, s.smaller)) // it records a fatal error
 	r := whole
 	s.cut, s.prospect = errors.Is(context.Cause(ctx), meter.ErrExhausted), portfolio.Of(ctx).Prospect
 	s.recoveryCut = lacksRecovery(r) && s.cut

@@ -3,7 +3,6 @@ package prove
 import (
 	"slices"
 
-	"molly/datalog"
 	"molly/internal/induction/lemmas"
 )
 
@@ -13,22 +12,8 @@ func (m *model) seeds() (s lemmas.Seeds) {
 	if smaller == nil || smaller.Invariant == nil || len(smaller.Options.Nodes) >= len(m.Options.Nodes) {
 		return s
 	}
-	nodesOf := map[datalog.RelID][]string{}
-	grown := datalog.NoRelation
-	for _, f := range m.Source.Lasting {
-		if m.Source.Relations[f.Relation].Purpose != datalog.RoleHelper {
-			continue
-		}
-		node := f.Args[1].Text()
-		if !slices.Contains(nodesOf[f.Relation], node) {
-			nodesOf[f.Relation] = append(nodesOf[f.Relation], node)
-		}
-		if !slices.Contains(smaller.Options.Nodes, node) {
-			grown = f.Relation
-		}
-	}
-	if grown == datalog.NoRelation {
-		return s
-	}
-	return lemmas.Seeds{Harvests: smaller.Invariant.harvests, Role: nodesOf[grown]}
+	isAdded := func(node string) bool { return !slices.Contains(smaller.Options.Nodes, node) }
+	grown := m.Source.Roles[m.Options.Nodes[slices.IndexFunc(m.Options.Nodes, isAdded)]]
+	isOutside := func(node string) bool { return m.Source.Roles[node] != grown }
+	return lemmas.Seeds{Harvests: smaller.Invariant.harvests, Role: slices.DeleteFunc(slices.Clone(m.Options.Nodes), isOutside)}
 }

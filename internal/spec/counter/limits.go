@@ -38,6 +38,19 @@ func Limits(p *datalog.Program) (list []string) {
 	return list
 }
 
+// Thresholds lists, as NAME=VALUE, the constants that the protocol compares with a count, such as the size of a quorum.
+func Thresholds(p *datalog.Program) (names []string) {
+	p = p.WithoutFaults()
+	g := newGraph(p)
+	counts := g.addCounts(p)
+	for r, l := range namedComparisons(p) {
+		if g.reads(r, l.Left, counts) || g.reads(r, l.Right, counts) {
+			names = append(names, p.ComparedConstants[l.Pos]...)
+		}
+	}
+	return names
+}
+
 // namedComparisons yields the comparisons with a named constant, except for those of properties.
 func namedComparisons(p *datalog.Program) iter.Seq2[*datalog.Rule, datalog.Literal] {
 	properties := []datalog.RelID{p.Never, p.Pre, p.Post, p.Sometimes()}

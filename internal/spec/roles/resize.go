@@ -32,11 +32,11 @@ func Largest(source *dedalus.Program) (largest *dedalus.Role) {
 	if largest == nil {
 		return nil
 	}
-	return &twins(source, *largest)[0]
+	return &Twins(source, *largest)[0]
 }
 
-// twins lists the roles that have the same nodes as one, including itself.
-func twins(source *dedalus.Program, role dedalus.Role) []dedalus.Role {
+// Twins lists the roles that have the same nodes as one, including itself.
+func Twins(source *dedalus.Program, role dedalus.Role) []dedalus.Role {
 	nodes := slices.Sorted(slices.Values(role.Nodes))
 	return slices.DeleteFunc(slices.Clone(source.Roles()), func(r dedalus.Role) bool {
 		isNamedLikeItsNode := r.Name == r.Nodes[0] && r.Name != role.Name
@@ -53,7 +53,7 @@ func (in Instance) Resize(ctx context.Context, role dedalus.Role, size int) (res
 		isRemoved := func(node string) bool { return slices.Contains(removed, node) }
 		return append(slices.DeleteFunc(slices.Clone(nodes), isRemoved), added...)
 	}
-	for _, r := range twins(in.Source, role) {
+	for _, r := range Twins(in.Source, role) {
 		resized.Resized = append(resized.Resized, dedalus.Role{Name: r.Name, Nodes: update(r.Nodes)})
 	}
 	resized.Nodes = update(in.Nodes)

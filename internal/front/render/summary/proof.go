@@ -18,6 +18,7 @@ import (
 
 // wholeProof records a proof of every property. noPass is why it does not count as a pass, or "".
 func (s *Summary) wholeProof(r *prove.Result, c *claim.Claim, noPass string) {
+	s.isProved = true
 	s.provedProperties(r, c, r.Properties)
 	s.recovery(r, c)
 	s.Add(scope.Details, "%s", Size(r))

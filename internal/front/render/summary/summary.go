@@ -14,6 +14,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
 	"molly/internal/spec/claim"
+	"molly/internal/spec/roles"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -27,7 +28,8 @@ type Summary struct {
 	Properties        []Property
 	scope.Scope
 
-	subject Subject
+	subject  Subject
+	isProved bool // every property has a proof
 	// The claims of the proofs of only the never invariants and only the others, or nil.
 	safety, progress *claim.Claim
 }
@@ -37,6 +39,7 @@ type Subject struct {
 	Name     string
 	Program  *datalog.Program
 	Outcomes verify.Outcomes
+	HasSizes bool   // the user has chosen the nodes of some role
 	Doubt    string // a warning that may hide a violation, or ""
 
 	// Run returns the command for one run, and Prove the one that establishes a claim. Each may be nil, or return "".
@@ -139,6 +142,10 @@ func (s *Summary) qualifyPass() {
 	}
 	if slices.ContainsFunc(s.NotCovered, scope.HasToleranceRow) {
 		s.advise("to try the faults that are not covered, use molly tolerance", "")
+	}
+	// Half of the votes is a quorum for an odd number of nodes, so the sizes include an even one.
+	if role := roles.Voters(s.subject.Program); role != "" && s.isProved && !s.subject.HasSizes {
+		s.Add(scope.Next, "to check other numbers of nodes, add --sizes %s=3,4,5,7", role)
 	}
 }
 

@@ -1,0 +1,64 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"molly"
+	"molly/export/text"
+	"molly/export/wire"
+	"molly/internal/front/bysize"
+	"molly/internal/front/render/scope"
+	"molly/internal/front/terminal"
+	"molly/internal/spec/roles"
+	"molly/verify/certify"
+)
+
+// checkSizes is check-certificate for a file with the proofs of several sizes.
+func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *molly.Program, name string, file []byte) error {
+	all, err := bysize.ParseCertificate(file)
+	if err != nil {
+		return usageError("%s cannot be read as a certificate: %v", quote(name), err)
+	}
+	out := wire.CheckSizes{Schema: wire.Schema, Valid: true, Role: all.Role}
+	sizes, programs := roles.Sizes{Role: all.Role}, []*molly.Program{}
+	line := terminal.NewProgress(t.Stderr, 0)
+	defer line.End()
+	for i, proof := range all.Proofs {
+		line.Say(fmt.Sprintf("checking proof %d of %d", i+1, len(all.Proofs)))
+		resized, size, err := all.ProgramOf(ctx, program, proof)
+		if err == nil {
+			err = k.checkProof(ctx, resized, proof)
+		}
+		if invalid, is := errors.AsType[*certify.InvalidError](err); is {
+			line.End()
+			return t.reject(k, fmt.Sprintf("proof %d of %d: %s", i+1, len(all.Proofs), invalid.Text))
+		} else if err != nil {
+			return err
+		}
+		// The first line states one result, so no proof may cover less than the others.
+		first := all.Proofs[0]
+		if k.scope != (certify.Scope{}) || !slices.Equal(proof.Properties, first.Properties) {
+			line.End()
+			return t.reject(k, "its proofs differ in their invariants or in the meaning of the spec")
+		}
+		sizes.Counts, programs = append(sizes.Counts, size), append(programs, resized)
+		out.Sizes = append(out.Sizes, wire.CheckedSize{Size: size, Proof: wire.ValidProof(resized.Datalog(), proof)})
+	}
+	line.End()
+	if scope.Omitted(program.Datalog(), all.Proofs[0]) != nil {
+		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
+	}
+	if k.sources.json {
+		return wire.Encode(&t.Out, out)
+	}
+	fmt.Fprintf(&t.Out, "%s: the certificate has a proof for %s\n", t.style.Paint(text.Good, "valid"), sizes.Describe())
+	for i, proof := range all.Proofs {
+		fmt.Fprintf(&t.Out, "\nWith %s:\n", roles.Sizes{Role: all.Role, Counts: sizes.Counts[i : i+1]}.Describe())
+		err = cmp.Or(err, text.CheckedProof(&t.Out, t.style, program.Name(), programs[i].Datalog(), proof))
+	}
+	return err
+}
