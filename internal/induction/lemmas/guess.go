@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"molly/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/induction/sample"
 )
@@ -55,9 +56,26 @@ func (g *guesser) offer(c cube) {
 	for range len(c) + max(bits.OnesCount64(nodes)-1, 0) {
 		score /= math.E
 	}
+	// In a large group, each symmetric name multiplies the cubes of the lemma, and is seldom its real reason.
+	for i := 0; g.symmetry.Swaps != nil && i < g.symmetricNames(c); i++ {
+		score /= 4
+	}
 	if g.best == nil || score > g.score {
 		g.best, g.score = c, score
 	}
+}
+
+// symmetricNames counts the distinct values of a cube that some renaming moves.
+func (g *guesser) symmetricNames(c cube) int {
+	var names []datalog.Value
+	for _, l := range c {
+		for _, v := range g.vocabulary.patterns[l.pattern()].Args {
+			if g.symmetry.Moves(v) && !slices.Contains(names, v) {
+				names = append(names, v)
+			}
+		}
+	}
+	return len(names)
 }
 
 // shrink drops the literals that are not needed, beginning with the rarest.

@@ -2,6 +2,7 @@ package lemmas
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"molly/internal/induction/check"
@@ -12,6 +13,20 @@ type Invariant struct {
 	check.Invariant
 	Forms   []Form // by set
 	Harvest *Harvest
+}
+
+// conclude returns the invariant for the lemmas on which a complete proof rests. The error is the context's.
+func (s *Search) conclude(ctx context.Context, needed []*lemma) (_ *Invariant, err error) {
+	if s.sampler.Symmetry.Swaps != nil {
+		if needed, err = s.prune(ctx, needed); err != nil {
+			return nil, err
+		}
+	}
+	kept, err := s.essential(ctx, needed)
+	if err != nil {
+		return nil, err
+	}
+	return s.export(kept), nil
 }
 
 // export lists all symmetric copies of some lemmas, the shortest first.

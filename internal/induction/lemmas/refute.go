@@ -76,6 +76,7 @@ func (s *Search) refuteBy(refuter *sample.Sample) {
 		if l := tested.lemma; !holds && !l.refuted {
 			l.refuted, l.obligations = true, nil
 			s.solver.withdraw(l)
+			s.sower.noteRefuted(l)
 			s.recall(l.orbit, tested.index, refuter)
 		}
 	}

@@ -18,8 +18,14 @@ import (
 // Harvest has the lemmas that one search has guessed for its proof.
 type Harvest struct {
 	nodes   []string // of the whole instance
-	cubes   [][]seedLiteral
+	seeds   []*seed
 	columns map[column][]int64 // the integers in its universe, in order
+}
+
+// seed is one lemma of a harvest.
+type seed struct {
+	from     *Harvest
+	literals []seedLiteral
 }
 
 // seedLiteral is a literal that refers to no vocabulary.
@@ -53,7 +59,7 @@ func (s *Search) relationName(id datalog.RelID) string {
 func (s *Search) harvest(lemmas []*lemma) *Harvest {
 	h := &Harvest{nodes: s.sampler.System.Model.Nodes, columns: s.integers()}
 	for _, l := range lemmas {
-		if l.isSeed {
+		if l.seed != nil {
 			continue
 		}
 		var literals []seedLiteral
@@ -61,7 +67,7 @@ func (s *Search) harvest(lemmas []*lemma) *Harvest {
 			form := s.vocabulary.patterns[x.pattern()].Form
 			literals = append(literals, seedLiteral{form, s.relationName(form.Relation), x.negated()})
 		}
-		h.cubes = append(h.cubes, literals)
+		h.seeds = append(h.seeds, &seed{h, literals})
 	}
 	return h
 }
@@ -86,16 +92,21 @@ func (s *Search) integers() map[column][]int64 {
 type sower struct {
 	*Search
 	role     []datalog.Value // ordered by their classes
+	columns  map[column][]int64
 	patterns map[formKey]int // see [sower.patternOf]
-	verdicts map[string]bool // by the least cube of an orbit: it is a lemma, and no sample refutes it
+	verdicts map[string]bool // by the key of an orbit: it is a lemma, and no sample refutes it
+	pending  []*seed         // those that are not sown yet, or of which a form has been refuted since
 }
 
-// sow adopts the strongest forms of each harvested lemma that no sample refutes.
-func (s *Search) sow(ctx context.Context) {
-	if s.Seeds.Harvests == nil {
-		return
-	}
+// newSower returns a sower for the current vocabulary, to which all seeds are pending.
+func (s *Search) newSower() *sower {
 	w := &sower{Search: s, patterns: map[formKey]int{}, verdicts: map[string]bool{}}
+	for _, h := range s.Seeds.Harvests {
+		w.pending = append(w.pending, h.seeds...)
+	}
+	if w.pending == nil {
+		return w
+	}
 	for _, node := range s.Seeds.Role {
 		w.role = append(w.role, datalog.String(node))
 	}
@@ -104,26 +115,41 @@ func (s *Search) sow(ctx context.Context) {
 	for _, l := range s.lemmas {
 		w.verdicts[l.orbit.key()] = true
 	}
-	integers := s.integers()
-	for _, h := range s.Seeds.Harvests {
-		for i := 0; i < len(h.cubes) && ctx.Err() == nil; i++ {
-			w.grow(h, w.translate(h, h.cubes[i], integers))
-			s.charge(ctx)
-		}
+	w.columns = s.integers()
+	return w
+}
+
+// sow adopts the strongest forms of each pending seed that no sample refutes.
+func (w *sower) sow(ctx context.Context) {
+	for ; len(w.pending) > 0 && ctx.Err() == nil; w.pending = w.pending[1:] {
+		w.grow(w.pending[0])
+		w.charge(ctx)
 	}
 }
 
-// translate returns a harvested cube for the program of the search. Ballots can depend on the number of nodes, so an
-// integer keeps its rank in its column, if that has as many values as before.
-func (w *sower) translate(h *Harvest, literals []seedLiteral, integers map[column][]int64) []seedLiteral {
-	literals = slices.Clone(literals)
+// noteRefuted lets the seed of a lemma, if it has one, try a weaker form. The first samples of a large instance
+// rarely reach the late phases of a protocol, so they admit forms that are too strong.
+func (w *sower) noteRefuted(l *lemma) {
+	if l.seed == nil {
+		return
+	}
+	w.verdicts[l.orbit.key()] = false
+	if !slices.Contains(w.pending, l.seed) {
+		w.pending = append(w.pending, l.seed)
+	}
+}
+
+// translate returns the literals of a seed for the program of the search. Ballots can depend on the number of nodes,
+// so an integer keeps its rank in its column, if that has as many values as before.
+func (w *sower) translate(x *seed) []seedLiteral {
+	literals := slices.Clone(x.literals)
 	for i := range literals {
 		l := &literals[i]
 		l.Relation, _ = w.sampler.System.Model.Program.Lookup(l.relation)
 		l.Args = slices.Clone(l.Args)
 		for index, v := range l.Args {
 			c := column{l.Kind, l.relation, index}
-			before, now := h.columns[c], integers[c]
+			before, now := x.from.columns[c], w.columns[c]
 			if v.Type() == datalog.Integer && len(before) == len(now) {
 				l.Args[index] = datalog.Int(now[slices.Index(before, v.Number())])
 			}
@@ -133,14 +159,14 @@ func (w *sower) translate(h *Harvest, literals []seedLiteral, integers map[colum
 }
 
 // adoptAll adopts some cubes as lemmas, unless a sample satisfies one of them. It reports whether it has done so.
-func (w *sower) adoptAll(cubes []cube) bool {
+func (w *sower) adoptAll(x *seed, cubes []cube) bool {
 	var fresh []*lemma
 	for _, c := range cubes {
 		// A test of the cube alone is far cheaper than its orbit, and rejects most candidates.
 		if len(c) == 0 || w.evidence.witness(w.evidence.rarestFirst(c)) != unseen {
 			return false
 		}
-		l := &lemma{cube: c, orbit: w.orbitOf(c), isSeed: true}
+		l := &lemma{cube: c, orbit: w.orbitOf(c), seed: x}
 		holds, known := w.verdicts[l.orbit.key()]
 		if (known && !holds) || (!known && w.isRefuted(l.orbit)) {
 			w.verdicts[l.orbit.key()] = false

@@ -45,8 +45,9 @@ func (c nodeCase) at(node datalog.Value) []seedLiteral {
 
 // grow adopts a cube as it is or, failing that, with the fewest further nodes with which no sample satisfies it. A
 // set can grow like a majority, like the nodes outside a majority, or like the whole role.
-func (w *sower) grow(h *Harvest, literals []seedLiteral) {
-	if c, possible := w.cubeOf(literals); !possible || w.adoptAll([]cube{c}) {
+func (w *sower) grow(x *seed) {
+	literals := w.translate(x)
+	if c, possible := w.cubeOf(literals); !possible || w.adoptAll(x, []cube{c}) {
 		return
 	}
 	named := slices.DeleteFunc(slices.Clone(w.role), func(node datalog.Value) bool { return !names(literals, node) })
@@ -54,11 +55,11 @@ func (w *sower) grow(h *Harvest, literals []seedLiteral) {
 		return
 	}
 	size := len(w.role)
-	old := size - (len(w.sampler.System.Model.Nodes) - len(h.nodes))
+	old := size - (len(w.sampler.System.Model.Nodes) - len(x.from.nodes))
 	growths := []int{size/2 - old/2, (size+1)/2 - (old+1)/2, size - old}
 	slices.Sort(growths)
 	for _, growth := range slices.Compact(growths) {
-		if growth > 0 && w.growBy(literals, named, growth) {
+		if growth > 0 && w.growBy(x, literals, named, growth) {
 			return
 		}
 	}
@@ -66,7 +67,7 @@ func (w *sower) grow(h *Harvest, literals []seedLiteral) {
 
 // growBy tries each subset of the named nodes as the counted ones, and reports whether one has given lemmas. Those
 // imply the lemmas of its own subsets.
-func (w *sower) growBy(literals []seedLiteral, named []datalog.Value, growth int) bool {
+func (w *sower) growBy(x *seed, literals []seedLiteral, named []datalog.Value, growth int) bool {
 	var adopted []uint
 	for counted := uint(1)<<len(named) - 1; counted > 0; counted-- {
 		if slices.ContainsFunc(adopted, func(more uint) bool { return more&counted == counted }) {
@@ -76,7 +77,7 @@ func (w *sower) growBy(literals []seedLiteral, named []datalog.Value, growth int
 		if !separable {
 			continue
 		}
-		if cubes := w.instances(t, bits.OnesCount(counted)+growth); cubes != nil && w.adoptAll(cubes) {
+		if cubes := w.instances(t, bits.OnesCount(counted)+growth); cubes != nil && w.adoptAll(x, cubes) {
 			adopted = append(adopted, counted)
 		}
 	}

@@ -41,6 +41,11 @@ func (c classes) swaps() (list []renaming) {
 // Class returns the first value that is symmetric to one, which can be that value itself.
 func (y *Symmetry) Class(v datalog.Value) datalog.Value { return renaming(y.classes).of(v) }
 
+// Moves reports whether a value is symmetric to another.
+func (y *Symmetry) Moves(v datalog.Value) bool {
+	return slices.ContainsFunc(y.renamings, func(r renaming) bool { return r.of(v) != v })
+}
+
 // renaming has only the strings that it moves.
 type renaming map[datalog.Value]datalog.Value
 
