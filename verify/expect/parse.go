@@ -91,10 +91,10 @@ func ParseContext(ctx context.Context, comments []dedalus.Comment, p *dedalus.Pr
 			continue
 		}
 		l := &line{comment: c, start: len(c.Text) - len(rest)}
-		e := l.read(ctx, p)
+		read := l.readSizes(ctx, p)
 		found = append(found, l.found...)
 		if len(l.found) == 0 {
-			list = append(list, e)
+			list = append(list, read...)
 		}
 	}
 	assignNames(list)
@@ -191,9 +191,8 @@ func inputWord(text string, n int) int {
 
 func isArrow(word string) bool { return word == "→" || word == "->" }
 
-func (l *line) read(ctx context.Context, p *dedalus.Program) Expectation {
+func (l *line) read(ctx context.Context, p *dedalus.Program, words []word) Expectation {
 	e := Expectation{Pos: l.comment.Pos, acceptsTrivial: p.Language() == 1}
-	words := l.words()
 	whole := word{strings.TrimSpace(l.comment.Text[l.start-len(keyword)-1:]), l.start - len(keyword) - 1}
 	arrow := slices.IndexFunc(words, func(w word) bool { return isArrow(w.text) })
 	if arrow < 0 {

@@ -82,7 +82,7 @@ func (l *line) recovery(e *Expectation, words []word) {
 // runProof accepts a proof without a recovery time, unless one is expected. If the caller or the description
 // of a mismatch uses that time, the search for it gets the effort of molly verify.
 func (e Expectation) runProof(ctx context.Context, p *datalog.Program) (*prove.Result, error) {
-	o := e.ProveOptions()
+	o := decide.SeededBy(e.ProveOptions(), e.smaller.get(ctx))
 	switch {
 	case e.Verdict == Proved && e.Recovery == nil && !e.keepsRecovery:
 		return decide.ProveWithoutRecovery(ctx, p, o)
