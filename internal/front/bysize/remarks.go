@@ -62,7 +62,8 @@ func (t *Table) constantQuorum(ctx context.Context, p Problem, search Search) st
 	variant := *p.Program
 	for _, k := range p.Program.Constants() {
 		value, stated := k.Value.Number(), k.Name+"="+k.Value.String()
-		if !slices.Contains(thresholds, stated) || value > int64(len(t.Role.Nodes)) {
+		couldBeQuorum := 1 <= value && value <= int64(len(t.Role.Nodes))
+		if !couldBeQuorum || !slices.Contains(thresholds, stated) {
 			continue
 		}
 		grown := dedalus.Constant{Name: k.Name, Value: datalog.Int(value + int64(growth))}

@@ -1,6 +1,7 @@
 package lemmas
 
 import (
+	"strings"
 	"testing"
 
 	"molly/dedalus"
@@ -12,7 +13,6 @@ import (
 )
 
 const election = `
-	role server = "a", "b", "c";
 	queue ask, vote;
 	persistent term(N, max<T>) default 0, voted(N, T, C) key(N, T), votes;
 	ghost elected;
@@ -20,16 +20,16 @@ const election = `
 	term(N, T)@next, ask(M, T, N)@async :- stands(N, T), server(M);
 	voted(N, T, C)@next, vote(C, T, N)@async :- ask(N, T, C), notin voted(N, T, _);
 	votes(N, T, M) :- vote(N, T, M);
-	elected(N, T) :- term(N, T), count<M : votes(N, T, M)> >= 2;
+	elected(N, T) :- term(N, T), 2 * count<M : votes(N, T, M)> > count<M : server(M)>;
 	never("two leaders") :- elected(N, T), elected(M, T), N != M;`
 
-func electionSearch(t *testing.T, symmetric bool) *Search {
+func electionSearch(t *testing.T, guess sample.Guess, nodes ...string) *Search {
 	t.Helper()
-	parsed, diagnostics := dedalus.ParseString("election.ded", election)
+	parsed, diagnostics := dedalus.ParseString("election.ded", `role server = "`+strings.Join(nodes, `", "`)+`";`+election)
 	if parsed == nil {
 		t.Fatal(diagnostics)
 	}
-	o := sentset.Options{Nodes: []string{"a", "b", "c"}, Spec: failure.Spec{}}
+	o := sentset.Options{Nodes: nodes, Spec: failure.Spec{}}
 	p, err := parsed.Datalog().WithFaults(o.Nodes, o.Spec)
 	if err != nil {
 		t.Fatal(err)
@@ -38,7 +38,7 @@ func electionSearch(t *testing.T, symmetric bool) *Search {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sampler, err := sample.New(t.Context(), model, sample.Options{Symmetric: symmetric, MaxValues: 10})
+	sampler, err := sample.New(t.Context(), model, sample.Options{Symmetry: guess, MaxValues: 10})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,8 +93,8 @@ func unimplied(t *testing.T, tuples int, premise, conclusion check.Invariant) in
 }
 
 func TestDroppingImpliedLemmasKeepsTheInvariant(t *testing.T) {
-	for _, symmetric := range []bool{true, false} {
-		s := electionSearch(t, symmetric)
+	for _, guess := range []sample.Guess{sample.FromRules, sample.NoSymmetry} {
+		s := electionSearch(t, guess, "a", "b", "c")
 		kept, err := s.Prove(t.Context())
 		if err != nil {
 			t.Fatal(err)
@@ -102,19 +102,19 @@ func TestDroppingImpliedLemmasKeepsTheInvariant(t *testing.T) {
 		needed, _ := s.survey()
 		all, system := s.export(needed), s.sampler.System
 		if len(kept.Clauses) >= len(all.Clauses) {
-			t.Errorf("symmetric=%v: Prove kept %d of %d clauses; want fewer", symmetric, len(kept.Clauses), len(all.Clauses))
+			t.Errorf("symmetric=%v: Prove kept %d of %d clauses; want fewer", guess, len(kept.Clauses), len(all.Clauses))
 		}
 		if i := unimplied(t, len(system.Latches), kept.Invariant, all.Invariant); i >= 0 {
-			t.Errorf("symmetric=%v: the kept clauses do not imply the dropped clause %d", symmetric, i)
+			t.Errorf("symmetric=%v: the kept clauses do not imply the dropped clause %d", guess, i)
 		}
 		if i := unimplied(t, len(system.Latches), all.Invariant, kept.Invariant); i >= 0 {
-			t.Errorf("symmetric=%v: the clauses of the search do not imply the kept clause %d", symmetric, i)
+			t.Errorf("symmetric=%v: the clauses of the search do not imply the kept clause %d", guess, i)
 		}
 		if err := check.Check(t.Context(), system, kept.Invariant); err != nil {
-			t.Errorf("symmetric=%v: Check of the kept clauses = %v; want nil", symmetric, err)
+			t.Errorf("symmetric=%v: Check of the kept clauses = %v; want nil", guess, err)
 		}
 		if unimplied(t, len(system.Latches), check.Invariant{}, kept.Invariant) < 0 {
-			t.Errorf("symmetric=%v: the empty invariant implies the kept clauses", symmetric)
+			t.Errorf("symmetric=%v: the empty invariant implies the kept clauses", guess)
 		}
 	}
 }

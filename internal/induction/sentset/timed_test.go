@@ -33,20 +33,20 @@ const (
 func TestTimedRefusals(t *testing.T) {
 	const stamp = `persistent p; p(N, T)@next :- boot(N), now(N, T);`
 	for reason, sources := range map[string][]string{
-		"does more with a time": {
+		"other than by adding a duration": {
 			stamp + `age(N, U - T) :- p(N, T), now(N, U); never(N) :- age(N, 3);`,
 			stamp + `half(N, T / 2) :- p(N, T); never(N) :- half(N, 3);`,
-			stamp + `n(N, count<T>) :- p(N, T); never(N) :- n(N, 3);`,
-			stamp + `one(*, 1)@1..; n(N, sum<K>) :- p(N, _), one(N, K); never(N) :- n(N, 3);`,
 		},
+		"counts times": {stamp + `n(N, count<T>) :- p(N, T); never(N) :- n(N, 3);`},
+		"has a sum":    {stamp + `one(*, 1)@1..; n(N, sum<K>) :- p(N, _), one(N, K); never(N) :- n(N, 3);`},
 		"could overflow": {
 			stamp + `never(N) :- p(N, T), T * 4611686018427387904 == 1;`,
 			stamp + `p("a", -9223372036854775800)@1; never(N) :- p(N, T), now(N, U), U - T > 2;`,
 		},
-		"holds times, but": {
-			stamp + `p("a", 3)@1..; never(N) :- p(N, 9);`,
-			stamp + `may p("a", 3)@1..; never(N) :- p(N, 9);`,
-			stamp + `may q(N, T) :- p(N, T) up to 2 times; never(N) :- q(N, _);`,
+		"p holds times, but is also stated by a lasting fact": {stamp + `p("a", 3)@1..; never(N) :- p(N, 9);`},
+		"p holds times, but is also a may fact":               {stamp + `may p("a", 3)@1..; never(N) :- p(N, 9);`},
+		"q holds times, but is an input with a limit":         {stamp + `may q(N, T) :- p(N, T) up to 2 times; never(N) :- q(N, _);`},
+		"h holds times, but is a header": {
 			stamp + `part x(N, _) of h(N, _); h("b", T)@async, x("b", 1)@async :- p(N, T); never(N) :- x(N, 2);`,
 		},
 		"number of the round": {stamp + `never(N) :- p(N, T), notin p(N, T)@2;`},
