@@ -67,7 +67,9 @@ func (f verifyFlags) searchSize(
 	switch grade := r.verdict.Grade(); {
 	case grade == verify.GradeViolated:
 		result.Verdict = bysize.Counterexample
-	case grade.Passes():
+	case grade == verify.GradeWeakPass:
+		result.Weak = true
+	case grade == verify.GradePass:
 		result.Verdict, result.Claim = bysize.Certified, decide.ClaimOfSearch(e.Choice, e.Datalog(), r.verdict, e.Outcomes)
 		if result.Proof = decide.ProofOf(e.Choice); result.Proof != nil {
 			result.Verdict = bysize.Proved
@@ -136,6 +138,8 @@ func verdictOfProof(e *session, proof text.Proof) bysize.Result {
 		return bysize.Result{Verdict: bysize.Counterexample}
 	case proof.Verdict != prove.Proved, proof.NoPass != "":
 		return bysize.Result{Verdict: bysize.Inconclusive}
+	case len(proof.Vacuous()) > 0:
+		return bysize.Result{Verdict: bysize.Inconclusive, Weak: true}
 	}
 	return bysize.Result{
 		Verdict: bysize.Proved, Proof: proof.Result, Claim: claim.OfProof(e.Datalog(), proof.Result, claim.Part{}),

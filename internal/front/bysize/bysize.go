@@ -41,6 +41,9 @@ type Result struct {
 	Verdict Verdict
 	Claim   *claim.Claim  // of a pass, or nil
 	Proof   *prove.Result // nil unless the verdict is Proved
+	// Weak marks an inconclusive size that would pass alone, although an invariant is vacuous or only claims were
+	// checked. One verdict for all sizes would hide that.
+	Weak bool
 }
 
 // Search checks one size. smaller is the latest proof of a smaller one, or nil.
@@ -55,7 +58,7 @@ type Row struct {
 
 // Table has a row for each requested size, the smallest first.
 type Table struct {
-	Name string // of the spec
+	Name string       // of the spec
 	Role dedalus.Role // with the nodes that the spec has
 	Rows []Row
 }
@@ -122,6 +125,10 @@ func (t *Table) Check(ctx context.Context, search, again Search, finished func()
 			smaller, row.Remark = row.Proof, t.idleNodes(ctx, row.Problem)
 		case Certified:
 			row.Remark = t.idleNodes(ctx, row.Problem)
+		case Inconclusive:
+			if row.Weak {
+				row.Remark = "no violation, but an invariant is vacuous or there is none"
+			}
 		}
 	}
 	return nil

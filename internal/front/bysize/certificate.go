@@ -37,7 +37,9 @@ func (t *Table) Certificate() ([]byte, error) {
 }
 
 // IsCertificate reports whether a file claims to be that of [Table.Certificate], in any version.
-func IsCertificate(file []byte) bool { return bytes.HasPrefix(textfile.Decode(file), []byte(formatName)) }
+func IsCertificate(file []byte) bool {
+	return bytes.HasPrefix(textfile.Decode(file), []byte(formatName))
+}
 
 // Certificates has the proofs of a file.
 type Certificates struct {
