@@ -92,7 +92,8 @@ func (r *sizesRun) run(c *cobra.Command, sizes roles.Sizes, files []string) erro
 	r.publish()
 	if r.certificate.file != "" {
 		var file []byte
-		if file, r.certificate.err = r.table.Certificate(); r.certificate.err == nil && program.Datalog().OnlyClaims() {
+		file, r.certificate.err = r.table.Certificate()
+		if r.certificate.err == nil && program.Datalog().OnlyClaims() {
 			r.certificate.err = errors.New("the spec has no invariant")
 		} else if r.certificate.err == nil {
 			r.certificate.save(file)

@@ -51,7 +51,8 @@ func (f verifyFlags) searchSize(
 	}
 	r := f.newReport(e, t.Output.Format)
 	r.looksFurther, r.options.DeferWarnings = false, true
-	if r.outcome = e.verify(ctx, r.options); r.outcome.Verdict == nil {
+	r.outcome = e.verify(ctx, r.options)
+	if r.outcome.Verdict == nil {
 		return nil, e.failed(r.outcome.Err)
 	}
 	r.verdict, e.warnings = r.outcome.Verdict, r.outcome.Warnings
@@ -71,7 +72,8 @@ func (f verifyFlags) searchSize(
 		result.Weak = true
 	case grade == verify.GradePass:
 		result.Verdict, result.Claim = bysize.Certified, decide.ClaimOfSearch(e.Choice, e.Datalog(), r.verdict, e.Outcomes)
-		if result.Proof = decide.ProofOf(e.Choice); result.Proof != nil {
+		result.Proof = decide.ProofOf(e.Choice)
+		if result.Proof != nil {
 			result.Verdict = bysize.Proved
 		}
 	}

@@ -1,11 +1,13 @@
 package text_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
 	"molly/export/text"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -23,14 +25,17 @@ func TestARecoveryTimeWithoutAWitnessIsAnUpperBound(t *testing.T) {
 	}
 }
 
-func TestNoLemmasYieldsToGrowingCounter(t *testing.T) {
-	for _, growing := range [][]string{nil, {"n"}} {
-		g := &golden{T: t}
-		s := g.written(guardedCounter, failure.Spec{EOT: 3}, "a")
-		r := &prove.Result{Verdict: prove.Unknown, NoLemmas: "of a limit", Growing: growing}
-		g.do(text.Prove(g, text.Style{}, s, text.Proof{Result: r}))
-		if strings.Contains(g.String(), "because of a limit") != (growing == nil) {
-			t.Errorf("growing %q:\n%s", growing, g.String())
+func TestOnlyGrowthOfLemmasYieldsToGrowingCounter(t *testing.T) {
+	growth, limit := obstacle.AbstractGrowth.Because(errors.New("of a limit")), obstacle.OrStated(nil, "of a limit")
+	for _, why := range []*obstacle.Obstacle{growth, limit} {
+		for _, growing := range [][]string{nil, {"n"}} {
+			g := &golden{T: t}
+			s := g.written(guardedCounter, failure.Spec{EOT: 3}, "a")
+			r := &prove.Result{Verdict: prove.Unknown, Obstacle: obstacle.Set{Lemmas: why}, Growing: growing}
+			g.do(text.Prove(g, text.Style{}, s, text.Proof{Result: r}))
+			if strings.Contains(g.String(), "search for lemmas gave up") != (growing == nil || why == limit) {
+				t.Errorf("%v, growing %q:\n%s", why, growing, g.String())
+			}
 		}
 	}
 }

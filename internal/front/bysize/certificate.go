@@ -87,7 +87,8 @@ func (c *Certificates) ProgramOf(
 		}
 	}
 	other := *p
-	if other.Program, _ = p.WithRoles(ctx, resized...); other.Program == nil {
+	other.Program, _ = p.WithRoles(ctx, resized...)
+	if other.Program == nil {
 		return nil, 0, cmp.Or[error](context.Cause(ctx), &certify.InvalidError{Text: "its roles do not fit the spec"})
 	}
 	role, _ = roles.Named(other.Program, c.Role)

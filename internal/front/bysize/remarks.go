@@ -74,7 +74,8 @@ func (t *Table) constantQuorum(ctx context.Context, p Problem, search Search) st
 	if growth <= 0 || constants == nil {
 		return ""
 	}
-	if variant.Program, _ = p.Program.WithConstants(ctx, constants...); variant.Program == nil {
+	variant.Program, _ = p.Program.WithConstants(ctx, constants...)
+	if variant.Program == nil {
 		return ""
 	}
 	p.Program = &variant

@@ -40,7 +40,8 @@ func (s *Search) prune(ctx context.Context, needed []*lemma) ([]*lemma, error) {
 		if err != nil {
 			return nil, err
 		}
-		if l.refuted = dispensable; dispensable {
+		l.refuted = dispensable
+		if dispensable {
 			solver.withdraw(l)
 		}
 	}

@@ -104,7 +104,8 @@ func (y *Symmetry) classesOfSamples() classes {
 	for later, first := range y.classes {
 		ranked = slices.DeleteFunc(ranked, func(v datalog.Value) bool { return v == later || v == first })
 	}
-	if ranked = unnamedStrings(m, ranked); len(ranked) <= fewRanked {
+	ranked = unnamedStrings(m, ranked)
+	if len(ranked) <= fewRanked {
 		return nil
 	}
 	return classify(ranked, func(swap renaming) bool {

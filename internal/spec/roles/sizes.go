@@ -82,7 +82,8 @@ func Voters(p *datalog.Program) (role string) {
 	nodesOf := map[string][]string{}
 	for _, node := range slices.Sorted(maps.Keys(p.Roles)) {
 		own := p.Roles[node]
-		if nodesOf[own] = append(nodesOf[own], node); len(nodesOf[own]) > len(nodesOf[role]) {
+		nodesOf[own] = append(nodesOf[own], node)
+		if len(nodesOf[own]) > len(nodesOf[role]) {
 			role = own
 		}
 	}
