@@ -61,9 +61,7 @@ func (s *scheduler) seeksFirstProof(name search) bool {
 // substitutesWait reports whether the opening lasts, or the whole proof is likely to make its substitutes needless.
 func (s *scheduler) substitutesWait() bool {
 	opens := !s.budget.hard() && (s.active[wholeDeepening] || s.awaitsRun())
-	inTrial := s.active[wholeProof] && s.attempts[wholeProof].InTrial
-	hasChance := inTrial || s.promises(wholeProof, portfolio.Doubtful)
-	goesFirst := hasChance && s.isFresh(wholeProof) && !s.outgrown()
+	goesFirst := s.active[wholeProof] && s.isFresh(wholeProof) && !s.outgrown()
 	return opens || goesFirst || s.promises(wholeProof, portfolio.Converging)
 }
 

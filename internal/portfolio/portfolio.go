@@ -13,7 +13,7 @@ const (
 	Doubtful                   // it applies, but another prover usually does better
 	Plausible                  // nothing speaks against it
 	Promising                  // it has passed the stage at which most attempts fail
-	Converging                 // its remaining work is bounded, or shrinks
+	Converging                 // its remaining work shrinks
 	Finishing                  // it has its invariant, and only checks and witnesses are left
 )
 

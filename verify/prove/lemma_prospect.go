@@ -19,7 +19,6 @@ type convergence struct {
 	work       meter.Work
 	guessing   bool // the universe has closed
 	open, peak int  // the lemmas without a proof
-	stuck      bool // the proof of progress has met a state that may never recover
 }
 
 func (c *convergence) observe(open int) {
@@ -33,7 +32,7 @@ func (c *convergence) prospect() portfolio.Prospect {
 	switch {
 	case consumes && c.timing == sentset.Untimed:
 		return portfolio.Doubtful
-	case !c.guessing, c.stuck:
+	case !c.guessing:
 		return portfolio.Plausible
 	case 4*c.open < 3*c.peak:
 		return portfolio.Converging

@@ -18,7 +18,6 @@ func TestTheProspectOfLemmas(t *testing.T) {
 		{"rising early", convergence{work: promisingWork}, []int{10, 100}, portfolio.Promising},
 		{"still high", convergence{work: 2 * promisingWork}, []int{10, 100, 90}, portfolio.Plausible},
 		{"fallen", convergence{work: 2 * promisingWork}, []int{10, 100, 50}, portfolio.Converging},
-		{"stuck", convergence{stuck: true}, []int{10, 0}, portfolio.Plausible},
 		{"punctual", convergence{level: level{precision: sentset.Punctual}}, []int{100, 1}, portfolio.Doubtful},
 		{"timed, rising", convergence{level: level{sentset.Punctual, sentset.Timeouts}}, []int{1, 100}, portfolio.Promising},
 		{"timed, falling", convergence{level: level{sentset.Punctual, sentset.Timeouts}}, []int{100, 1}, portfolio.Converging},

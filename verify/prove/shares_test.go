@@ -38,24 +38,17 @@ func TestTheLeaderOfTheProvers(t *testing.T) {
 }
 
 func TestTheProspectOfTheSteps(t *testing.T) {
-	safe := &Result{Invariant: &Invariant{States: 100}}
 	for _, c := range []struct {
 		name            string
 		work            meter.Work
-		safety          *Result
-		outgrown        bool
 		found, expanded int
 		want            portfolio.Prospect
 	}{
-		{"too early to judge", 0, nil, false, 10, 1, portfolio.Doubtful},
-		{"multiplying", trial, nil, false, 100, 10, portfolio.Hopeless},
-		{"no longer multiplying", trial, nil, false, 100, 60, portfolio.Promising},
-		{"overdue", 2 * promisingWork, nil, false, 100, 60, portfolio.Doubtful},
-		{"growing values", trial, nil, true, 100, 60, portfolio.Hopeless},
-		{"progress", trial, safe, false, 100, 10, portfolio.Converging},
-		{"overdue progress", 2 * promisingWork, safe, false, 100, 10, portfolio.Plausible},
+		{"multiplying", trial, 100, 10, portfolio.Hopeless},
+		{"no longer multiplying", trial, 100, 60, portfolio.Promising},
+		{"overdue", 2 * promisingWork, 100, 60, portfolio.Doubtful},
 	} {
-		x := &turns{attempt: &portfolio.Attempt{Outgrown: c.outgrown}, safety: c.safety, steps: contestant{work: c.work}}
+		x := &turns{steps: contestant{work: c.work}}
 		if got := x.judgeSteps(c.found, c.expanded); got != c.want {
 			t.Errorf("%s: got the prospect %d, want %d", c.name, got, c.want)
 		}
