@@ -3,7 +3,15 @@ package datalog
 import (
 	"fmt"
 	"slices"
+
+	"molly/failure"
 )
+
+// PairsOnArrival reports whether a queue gives a header all matching parts that arrive with it from its sender,
+// even those of another round. The envelopes of an asynchronous network usually lack the send time.
+func (p *Program) PairsOnArrival(d *Part, spec failure.Spec) bool {
+	return spec.Async && p.isQueued(d.Header) && !p.queueMode(spec).stamped
+}
 
 // parcel holds the terms and helpers for the parts of a queued header. The envelope of a waiting part
 // ends with its header, except for the receiver.

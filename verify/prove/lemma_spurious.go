@@ -68,7 +68,7 @@ func (x *induction) describePartError(e sentset.PartError) *obstacle.Obstacle {
 	switch {
 	case e.Problem == sentset.Orphaned:
 		kind = obstacle.OrphanedPart
-	case e.Problem == sentset.Contested, hasOwnColumns && x.Spec.PausesHoldMessages():
+	case e.Problem == sentset.Contested, hasOwnColumns && x.abstract.HasLooseParts(e.Part):
 		kind = obstacle.UnsharedColumns
 	}
 	return &obstacle.Obstacle{

@@ -21,7 +21,7 @@ const listings = `part entry(N, _) of listing(N, _);
 const asyncPair = "// molly: nodes=a,b async=yes\n"
 
 func TestLemmasTiePartsToTheirHeader(t *testing.T) {
-	p := parse(t, asyncPair+listings)
+	p := parse(t, asyncPair+strings.NewReplacer("queue listing;", "", "!= K", "< K").Replace(listings))
 	r := byLemmas(t, p, nil)
 	if r.Verdict != Proved {
 		t.Fatalf("got %s (%s), want a proof", r.Verdict, r.NoLemmas)
@@ -40,6 +40,24 @@ func TestLemmasTiePartsToTheirHeader(t *testing.T) {
 	}
 	c.Abstraction.TiesParts = false
 	wantRejection(t, c.Check(t.Context(), p), "does not fit the program")
+}
+
+// On an asynchronous network, a queue gives a late header the parts that arrive with it.
+func TestLateHeadersInAQueueAreNotProved(t *testing.T) {
+	const rounds = "// molly: nodes=a,b\n"
+	p := parse(t, rounds+listings)
+	r := byLemmas(t, p, nil)
+	if r.Verdict != Proved {
+		t.Fatalf("got %s (%s), want a proof", r.Verdict, r.NoLemmas)
+	}
+	c := r.Certificate(p)
+	c.Spec.Async = true
+	if c.Check(t.Context(), p) == nil {
+		t.Error("the certificate is valid on an asynchronous network")
+	}
+	if r := byLemmas(t, parse(t, asyncPair+listings), nil); r.Verdict == Proved {
+		t.Error("there is a proof for an asynchronous network")
+	}
 }
 
 // The header of this certificate of release 0.13.0 has a column that its part lacks.

@@ -109,8 +109,8 @@ type demand struct {
 // system forbids ambiguous parts even on the networks that allow them, and loose parts have no versions.
 func (x *imageSearch) stopsAtViolation() bool {
 	_, ambiguous := x.model.Program.Lookup(ambiguousPart)
-	_, versioned := x.model.Program.Lookup(versionedPart)
-	return ambiguous || (versioned && (x.model.LooseParts || x.model.Spec.PausesHoldMessages()))
+	id, versioned := x.model.Program.Lookup(versionedPart)
+	return ambiguous || (versioned && x.model.HasLooseParts(x.model.Program.PartOf(id)))
 }
 
 // unroll describes the image of a run up to its first overflow or abort.

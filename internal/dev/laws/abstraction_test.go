@@ -39,7 +39,7 @@ func TestAbstractionOfPartsCanFail(t *testing.T) {
 	}
 	forgetsParts := func(s *sentset.System) {
 		for i := range s.Latches {
-			if s.Model.TiedTypes(s.Model.Universe[i].Relation) != nil {
+			if tuple := s.Model.Universe[i]; tuple.Kind == sentset.Sent && s.Model.TiedTypes(tuple.Relation) != nil {
 				s.Latches[i].Next = circuit.False
 			}
 		}

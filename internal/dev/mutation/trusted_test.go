@@ -98,8 +98,13 @@ var trusted = []mutant{
 	},
 	{
 		name: "parts are tied under pauses", file: sentset + "parts.go",
-		old: "m.LooseParts || m.Spec.PausesHoldMessages()",
-		new: "m.LooseParts", packages: sentsetTests,
+		old: "m.LooseParts || m.Spec.PausesHoldMessages() ||",
+		new: "m.LooseParts ||", packages: sentsetTests,
+	},
+	{
+		name: "parts are tied in a queue with late messages", file: sentset + "parts.go",
+		old: "m.Program.PairsOnArrival(d, m.Spec)",
+		new: "false", packages: sentsetTests,
 	},
 	{
 		name: "a part may have no header", file: sentset + "part_errors.go",

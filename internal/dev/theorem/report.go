@@ -59,7 +59,7 @@ func (t *trial) readReport(frontEnd, command string, p page, r report) {
 	}
 	t.require(source, p.String(), append(c.model.limits(), r.conditions()...))
 	if c.Settle && c.model.Crashes > 0 {
-		t.require(source, p.String(), []condition{`crashes stop`})
+		t.require(source, p.String(), []condition{`crashes stop|also covers.* crashes at any time`})
 	}
 	if further := r.find("further proves"); further != nil {
 		t.require(source, p.about("Proved").String(), further.conditions())

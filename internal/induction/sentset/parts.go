@@ -21,12 +21,18 @@ import (
 // The errors are violations, so a proof excludes them.
 //
 // With loose parts, the tuple of a part has none of the header's own columns. The argument is the same, but all
-// headers that agree in the shared columns count as one. That is necessary if a pause can hold messages, because
-// the headers of two steps can then leave together, and a part of one would match both.
+// headers that agree in the shared columns count as one. That is necessary if a part can meet the header of
+// another step, because it would then belong to both. A pause that holds messages lets them leave together. On a
+// lossy asynchronous network, they can enter a queue together.
+
+// HasLooseParts reports whether the state records the parts of a declaration without their headers.
+func (m *Model) HasLooseParts(d *datalog.Part) bool {
+	return m.LooseParts || m.Spec.PausesHoldMessages() || m.Program.PairsOnArrival(d, m.Spec)
+}
 
 // tiedColumns returns the columns of a header with which the tuples of its parts end.
 func (m *Model) tiedColumns(d *datalog.Part) (columns []int) {
-	if m.LooseParts || m.Spec.PausesHoldMessages() {
+	if m.HasLooseParts(d) {
 		return nil
 	}
 	for i, shared := range d.Shared {

@@ -279,6 +279,7 @@ func TestUnsafe(t *testing.T) {
 		"part of each version": {source: versions + `never(N) :- header(N, 2), piece(N, 1), piece(N, 2);`},
 		"older version": {source: versions + `persistent got; got(N)@next :- piece(N, 2);
 			never(N) :- got(N), piece(N, 1), notin piece(N, 2);`},
+		"late versions":      {source: versions, spec: failure.Spec{Async: true}},
 		"loose versions":     {source: versions, loose: true},
 		"held versions":      {source: parcels + `p("a", 1)@1..2; h("a", 2)@2;`, spec: failure.Spec{Pauses: 1}},
 		"sum of equal terms": {source: sum + `never(N) :- total(N, 4);`},

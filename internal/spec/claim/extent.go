@@ -44,7 +44,12 @@ func ExtentOf(p *datalog.Program, proof *prove.Result) Extent {
 	}
 	// On another network, a pause could hold two headers back and so make their parts ambiguous.
 	needsOrder := p.Parts != nil && asked.Pauses > 0 && !asked.PausesHoldMessages()
-	if !a.ConsumesMessages && !needsOrder {
+	// Likewise, a late header could enter a queue together with the parts of a later one.
+	becomesLoose := func(d datalog.Part) bool {
+		return slices.Contains(d.Shared, -1) && p.PairsOnArrival(&d, withAnyNetwork(e.Spec)) && !p.PairsOnArrival(&d, e.Spec)
+	}
+	needsSendTimes := a.TiesParts && slices.ContainsFunc(p.Parts, becomesLoose)
+	if !a.ConsumesMessages && !needsOrder && !needsSendTimes {
 		e.AnyNetwork = true
 		e.Spec = withAnyNetwork(e.Spec)
 		restricted := !implies.EmulatesLinks(asked) || asked.Lossy != ""
