@@ -208,6 +208,8 @@ const (
 		never("both") :- again("a"), again("b");`
 	parcels = `part piece(N, _) of header(N, _);
 		header("b", X)@async :- h(N, X); piece("b", X)@async :- p(N, X); h("a", 1)@1;`
+	// In successors, two steps send the same part with different headers.
+	successors = parcels + `p("a", 1)@1; h(N, 2)@next :- h(N, 1); p(N, 1)@next :- h(N, 1);`
 	// In versions, the second header has one part more than the first.
 	versions = parcels + `p("a", 1)@1; h("a", 2)@2; p("a", 1)@2; p("a", 2)@2; queue header;`
 	sum      = `may p("a", 1, 2)@1; may p("a", 2, 2)@1; total(N, sum<X>) :- p(N, _, X);`
@@ -281,7 +283,7 @@ func TestUnsafe(t *testing.T) {
 			never(N) :- got(N), piece(N, 1), notin piece(N, 2);`},
 		"late versions":      {source: versions, spec: failure.Spec{Async: true}},
 		"loose versions":     {source: versions, loose: true},
-		"held versions":      {source: parcels + `p("a", 1)@1..2; h("a", 2)@2;`, spec: failure.Spec{Pauses: 1}},
+		"held versions":      {source: successors, spec: failure.Spec{Pauses: 1}},
 		"sum of equal terms": {source: sum + `never(N) :- total(N, 4);`},
 		"overflowing sum":    {source: sum + `p("a", 3, 9223372036854775804)@1;`},
 		"invalid duration":   {source: `p("a", 501)@1; q(N)@next :- p(N, X) after X;`},
@@ -306,6 +308,7 @@ func TestSafe(t *testing.T) {
 		"counted message":          counted(delivered, reliable),
 		"counted copies":           copies(3, 4),
 		"one restart":              {source: reboots, spec: oneRestart, precision: sentset.CountedRestarts},
+		"punctual versions":        {source: successors},
 		"resent part":              {source: parcels + `p("a", 1)@1..; h("a", 1)@2..;`},
 		"part of a later version":  {source: versions + `never(N) :- header(N, 1), piece(N, 2);`},
 		"part without its header":  {source: versions + `never(N) :- piece(N, _), notin header(N, _);`},
