@@ -41,14 +41,16 @@ func TestTheProspectOfTheSteps(t *testing.T) {
 	for _, c := range []struct {
 		name            string
 		work            meter.Work
+		outgrown        bool
 		found, expanded int
 		want            portfolio.Prospect
 	}{
-		{"multiplying", trial, 100, 10, portfolio.Hopeless},
-		{"no longer multiplying", trial, 100, 60, portfolio.Promising},
-		{"overdue", 2 * promisingWork, 100, 60, portfolio.Doubtful},
+		{"multiplying", trial, false, 100, 10, portfolio.Hopeless},
+		{"no longer multiplying", trial, false, 100, 60, portfolio.Promising},
+		{"growing values", trial, true, 100, 60, portfolio.Hopeless},
+		{"overdue", 2 * promisingWork, false, 100, 60, portfolio.Doubtful},
 	} {
-		x := &turns{steps: contestant{work: c.work}}
+		x := &turns{attempt: &portfolio.Attempt{Outgrown: c.outgrown}, steps: contestant{work: c.work}}
 		if got := x.judgeSteps(c.found, c.expanded); got != c.want {
 			t.Errorf("%s: got the prospect %d, want %d", c.name, got, c.want)
 		}

@@ -135,7 +135,11 @@ func (b *builder) sendParts() {
 		for _, part := range b.sendingsOf(d.Relation) {
 			headers := matching[m.addressOfPart(d, part.Tuple)]
 			for _, header := range headers {
-				enclosed, together := m.enclosed(d, part.Tuple, header.Tuple), c.And(part.lit, header.lit)
+				// A part without a header is a violation, so the header only has to select among several tuples.
+				enclosed, together := m.enclosed(d, part.Tuple, header.Tuple), part.lit
+				if m.tiedColumns(d) != nil {
+					together = c.And(part.lit, header.lit)
+				}
 				b.set(enclosed, together)
 				b.leaves[enclosed.Key()] = c.Or(b.leaving(enclosed), together)
 			}
