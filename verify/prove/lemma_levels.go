@@ -39,7 +39,7 @@ func (r *Result) refine(
 	if err != nil {
 		return nil, err
 	}
-	a := &attempt{symmetry: sample.FromSamples}
+	a := &attempt{symmetry: sample.FromSamples, looseParts: coarsest.TiesParts()}
 	if coarsest.Timing == sentset.Untimed {
 		a.progress = progress
 	}
@@ -72,6 +72,8 @@ func (r *Result) climb(
 		switch {
 		case isAsymmetric:
 			a.symmetry = asymmetry.guess - 1
+		case a.looseParts && obstacle.UnsharedColumns.Has(err):
+			a.looseParts = false
 		case len(levels) > 1 && imprecise:
 			levels = levels[1:]
 		case errors.Is(err, sample.ErrTooLarge) && slices.Contains(levels[1:], counted):
@@ -90,9 +92,9 @@ func (r *Result) climb(
 // coarsest returns the first abstract system of the invariants and the claims. It has clocks only if it needs them.
 func (m *model) coarsest() (*sentset.Model, error) {
 	claims := []datalog.RelID{m.Source.Sometimes()}
-	abstract, err := m.abstraction(level{}, claims)
+	abstract, err := m.abstraction(attempt{}, claims)
 	if needsClocks(err) {
-		return m.abstraction(level{timing: sentset.Clocks}, claims)
+		return m.abstraction(attempt{level: level{timing: sentset.Clocks}}, claims)
 	}
 	return abstract, err
 }
@@ -151,6 +153,7 @@ func (m *model) lockstepLevels(coarsest *sentset.Model) (list []level) {
 func (m *model) canConsume() bool { return shortcut.ConsumedMessages.Supports(m.Source, m.Spec) == nil }
 
 // abstraction returns the abstract system of a problem, with an empty universe.
-func (m *model) abstraction(l level, tracked []datalog.RelID) (*sentset.Model, error) {
-	return proofcheck.Abstract(m.Model, sentset.Options{Precision: l.precision, Timing: l.timing, Tracked: tracked})
+func (m *model) abstraction(a attempt, tracked []datalog.RelID) (*sentset.Model, error) {
+	o := sentset.Options{Precision: a.precision, Timing: a.timing, LooseParts: a.looseParts, Tracked: tracked}
+	return proofcheck.Abstract(m.Model, o)
 }

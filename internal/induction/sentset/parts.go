@@ -134,16 +134,16 @@ func (b *builder) sendParts() {
 		}
 		for _, part := range b.sendingsOf(d.Relation) {
 			headers := matching[m.addressOfPart(d, part.Tuple)]
+			b.checkHeaders(d, part, headers)
+			if m.tiedColumns(d) == nil { // it is recorded like any other message
+				b.leaves[part.Key()] = part.lit
+				continue
+			}
 			for _, header := range headers {
-				// A part without a header is a violation, so the header only has to select among several tuples.
-				enclosed, together := m.enclosed(d, part.Tuple, header.Tuple), part.lit
-				if m.tiedColumns(d) != nil {
-					together = c.And(part.lit, header.lit)
-				}
+				enclosed, together := m.enclosed(d, part.Tuple, header.Tuple), c.And(part.lit, header.lit)
 				b.set(enclosed, together)
 				b.leaves[enclosed.Key()] = c.Or(b.leaving(enclosed), together)
 			}
-			b.checkHeaders(d, part, headers)
 		}
 	}
 	b.eachPart(b.checkHistory)
