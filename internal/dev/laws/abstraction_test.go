@@ -33,9 +33,12 @@ func TestLawAbstractionOfParts(t *testing.T) {
 func TestAbstractionOfPartsCanFail(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	ignoresErrors := func(s *sentset.System) {
+		var errors []circuit.Lit
 		for _, e := range s.PartErrors {
-			s.Violations = slices.DeleteFunc(s.Violations, func(l circuit.Lit) bool { return l == e.Lit })
+			errors = append(errors, e.Lit)
 		}
+		some := s.Circuit.Or(errors...)
+		s.Violations = slices.DeleteFunc(s.Violations, func(l circuit.Lit) bool { return l == some })
 	}
 	forgetsParts := func(s *sentset.System) {
 		for i := range s.Latches {

@@ -18,7 +18,7 @@ const (
 	Changed                      // its header is sent both with and without it
 )
 
-// PartError is the condition that a round has an error of a part. It is one of the violations of the system.
+// PartError is the condition that a round has an error of a part. The system forbids each of them.
 type PartError struct {
 	Part    *datalog.Part
 	Problem PartProblem
@@ -65,12 +65,14 @@ func (b *builder) checkHistory(d *datalog.Part, latch int, headers []int) {
 	b.addPartError(d, part, Contested, c.And(sends, rivals[2]))
 }
 
-// forbidPartErrors turns the errors into violations. A header above a cap is not sent, which must not make its
+// forbidPartErrors turns the errors into one violation. A header above a cap is not sent, which must not make its
 // parts look orphaned.
 func (b *builder) forbidPartErrors() {
+	var errors []circuit.Lit
 	for i := range b.PartErrors {
 		e := &b.PartErrors[i]
 		e.Lit = b.Circuit.And(e.Lit, b.Allowed[e.sender])
-		b.forbid(e.Lit)
+		errors = append(errors, e.Lit)
 	}
+	b.forbid(b.Circuit.Or(errors...))
 }
