@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/explain/conclusion"
+	"molly/internal/explain/routes"
 	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/viz/lamport"
@@ -87,12 +88,12 @@ func Claims(run *eval.Run) (goals []provenance.Goal) {
 	return goals
 }
 
-// GoodOutcome draws, for the web pages, the lineage of the claims that a run reaches or else of its
-// tuples of post. It returns nil if there are neither.
+// GoodOutcome draws, for the web pages, the lineage of the claims that a run reaches or else of one
+// tuple of post. It returns nil if there are neither.
 func (s Subject) GoodOutcome(ctx context.Context) (*scene.Scene, error) {
 	goals := Claims(s.Run.Run)
 	if p := s.Run.Run.Program(); goals == nil && p.HasInvariant() && p.Relations[p.Post].For == "" {
-		goals = achieved(s.Run.Run)
+		goals = s.mainGoal(achieved(s.Run.Run))
 	} else {
 		s.Conclusion = nil // a verdict on the invariants says nothing about the cuts of a claim
 	}
@@ -101,4 +102,20 @@ func (s Subject) GoodOutcome(ctx context.Context) (*scene.Scene, error) {
 	}
 	s.Space = NoSpace
 	return s.Lineage(ctx, goals, lineage.Options{Style: scene.Style{Width: screenWidth}, Fold: lineage.Readable})
+}
+
+// mainGoal keeps the goal that the counterexample lacks, or else the one that has the most of the protocol behind it.
+// The routes to several goals would omit each run that excuses one of them, such as those in which the sender crashes.
+func (s Subject) mainGoal(goals []provenance.Goal) []provenance.Goal {
+	if goals == nil {
+		return nil
+	}
+	if v := conclusion.VerdictOf(s.Conclusion); v != nil && v.Counterexample != nil {
+		isLacking := func(g provenance.Goal) bool { return slices.Equal(g.Args, v.Violated.Args) }
+		if i := slices.IndexFunc(goals, isLacking); i >= 0 {
+			return goals[i : i+1]
+		}
+	}
+	since := func(g provenance.Goal) int { return routes.HoldsSince(s.Run.Run, g.Fact) }
+	return []provenance.Goal{slices.MaxFunc(goals, func(a, b provenance.Goal) int { return since(a) - since(b) })}
 }

@@ -65,7 +65,7 @@ func (l *loop) chooseLatest(tuples []datalog.Fact, wanted []circuit.Lit) error {
 	latest := 0
 	for i, tuple := range tuples {
 		goal := support.Goal{tuple}
-		since := holdsSince(run, tuple)
+		since := HoldsSince(run, tuple)
 		if since <= latest || !goal.Holds(run) || !l.precondition(goal).Holds(run) {
 			continue
 		}
@@ -80,8 +80,8 @@ func (l *loop) chooseLatest(tuples []datalog.Fact, wanted []circuit.Lit) error {
 	return nil
 }
 
-// holdsSince returns the first round from which a run has a tuple until its time.
-func holdsSince(run *eval.Run, tuple datalog.Fact) int {
+// HoldsSince returns the first round from which a run has a tuple until its time.
+func HoldsSince(run *eval.Run, tuple datalog.Fact) int {
 	since := tuple.Time
 	for ; since > 1; since-- {
 		if _, holds := run.Find(tuple.Relation, since-1, tuple.Args); !holds {
