@@ -2,6 +2,17 @@ package main
 
 // rare holds programs that produce keys that the bundled protocols do not.
 var rare = map[string]string{
+	"idle.ded": `role server = "a", "b";
+persistent got, sent;
+may value("a", 1)@1;
+sent(N, V), ping("b", V)@async :- value(N, V), server(N);
+got(N, V) :- ping(N, V);
+never("invented") :- got(_, V), notin sent(_, V);`,
+	"two-flaws.ded": `// molly: nodes=a
+persistent count_of(N, K) key(N) default 0;
+count_of(N, K + 1)@next :- count_of(N, K), K < 20;
+never("early") :- count_of(_, 1);
+never("late") :- count_of(_, 20);`,
 	"slow-backup.ded": `// molly: nodes=a,b,c crashable=a
 const Fatal = 7;
 persistent up, got, seen;
@@ -231,6 +242,10 @@ prove dead.ded --json
 verify dead.ded --eot 4 --eff 2 --look-further --json
 prove lemmas.ded --invariant early --certificate lemmas.cert --json
 check-certificate lemmas.cert lemmas.ded --json
+prove idle.ded --sizes server=2,3 --certificate sizes.cert --json
+check-certificate sizes.cert idle.ded --json
+verify idle.ded --sizes server=2 --json
+verify two-flaws.ded --json
 verify eventual.ded --json
 prove eventual.ded --settle --certificate eventual.cert --json
 check-certificate eventual.cert eventual.ded --json

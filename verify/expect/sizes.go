@@ -37,7 +37,9 @@ func (l *line) readSizes(ctx context.Context, p *dedalus.Program) (list []Expect
 		}
 		e, err := own.resized(ctx, p, sizes.Role, size)
 		if err != nil {
-			l.fail(at, err.Error(), "")
+			if ctx.Err() == nil { // otherwise the line may well be correct
+				l.fail(at, err.Error(), "")
+			}
 			break
 		}
 		if e.Unbounded() {
