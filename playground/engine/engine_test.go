@@ -265,7 +265,7 @@ func TestRun(t *testing.T) {
 		}
 	}
 	free := call[Executed](t, &e, "run", Execution{Project: simple})
-	if !free.Holds || len(free.Words) != 0 || !strings.Contains(free.Lineage, "Counterexample: post(") {
+	if !free.Holds || len(free.Words) != 0 || !strings.Contains(free.Lineage, "Counterexample: the goal is required but missing") {
 		t.Errorf("%+v", free)
 	}
 	if none := call[Executed](t, &e, "run", Execution{Project: project("// molly: eot=2 eff=0\np(\"a\")@1; never(X) :- q(X); q(X) :- p(X), X != X;")}); !none.Holds || none.Lineage != "" {
