@@ -87,7 +87,9 @@ func (m minimizer) lengthened(ctx context.Context, v *verify.Verdict, eot int) *
 	spec.Inputs = nil
 	// Only the solver can tell whether it is still minimal, and the status of each property.
 	if v.Complete && (len(found.Scenario) > 0 || len(v.Properties) > 0) {
-		if longer, err := m.deepeningAt(spec).settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
+		limited, cancel := m.budget.refining(ctx)
+		defer cancel()
+		if longer, err := m.deepeningAt(spec).settle(limited, true); err == nil && longer.Kind == verify.Counterexample {
 			return withoutGuesses(longer)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // withRepetition lengthens the counterexample of a livelock until its loop is visible. It keeps the shorter
 // run if the solver does not soon confirm the longer one.
 func (m minimizer) withRepetition(ctx context.Context, v *verify.Verdict) *verify.Verdict {
-	if !m.problem.OpenEOT || m.known.lasts == 0 || m.known.loops {
+	if !m.isStuck() {
 		return v
 	}
 	ctx, cancel := m.budget.refining(ctx)
@@ -66,7 +66,7 @@ func abstractStates(ctx context.Context, run *eval.Run) (states []int) {
 	for time := 1; time < run.EOT(); time++ {
 		var state strings.Builder
 		for id := range datalog.RelID(len(run.Program().Relations)) {
-			state.WriteString(contents(ctx, run, id, time, false) + "\n")
+			state.WriteString(identify(ctx, run, userTuples(run, id, time), false) + "\n")
 		}
 		if ctx.Err() != nil {
 			return nil

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"slices"
 
-	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/spec/implies"
@@ -36,13 +35,15 @@ func (m minimizer) deepeningAt(spec failure.Spec) *deepening {
 
 // minimize returns the verdict under bounds whose minimal counterexample lasts, so that a search under
 // them finds it again. Failing that, it returns the counterexample that is known.
-func (m minimizer) minimize(whole context.Context, fix *datalog.Program) *verify.Verdict {
+func (m minimizer) minimize(whole context.Context) *verify.Verdict {
 	m.status.publish()
 	known, reason := m.known.found, "a smaller scenario only ends too early"
 	// Such a run can be far longer than it needs to be, and the solver would keep its bounds.
 	short := m.known.withoutCircuit
 	if short {
 		known = m.shrunk(whole, known)
+	} else if known.Strategy != verify.Symbolic {
+		known = m.cutAtTurn(whole, known)
 	}
 	ctx, cancel := meter.WithLimit(whole, m.solverWork(known))
 	defer cancel()
@@ -52,7 +53,7 @@ func (m minimizer) minimize(whole context.Context, fix *datalog.Program) *verify
 		v, err = d.settle(ctx, true)
 	}
 	if err == nil && v.Kind == verify.Counterexample {
-		known = m.unfold(ctx, d, m.withLaterFaults(ctx, d, v), fix)
+		known = m.withLaterFaults(ctx, d, v)
 		m.known.dropLoop()
 		if m.known.narrowed == everything {
 			return withoutGuesses(known)
@@ -135,34 +136,6 @@ func withoutGuesses(v *verify.Verdict) *verify.Verdict {
 		if q.Status != verify.StatusReached && (q.Status != verify.StatusViolated || !lasts) {
 			v.Properties[i] = verify.PropertyVerdict{Property: q.Property, Status: verify.StatusUndecided}
 		}
-	}
-	return v
-}
-
-// unfold lengthens the run of a lasting violation until the protocol has done all that it will. In a
-// shorter run, the cause could blame a message that is merely on its way.
-func (m minimizer) unfold(ctx context.Context, d *deepening, v *verify.Verdict, fix *datalog.Program) *verify.Verdict {
-	if m.known.lasts == 0 || !m.problem.OpenEOT {
-		return v
-	}
-	eot := recoveringUntil(ctx, m.problem.Problem, v.Spec, v.Findings[0].Scenario)
-	if fix != nil {
-		fixed := m.problem.variant(fix)
-		eot = max(eot, recoveringUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
-		// The replay on the fix reports an error in it.
-		if failing, _ := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); failing != nil {
-			later, _ := newFindings(fixed).pursue(ctx, fixed.violationOf(failing))
-			eot = max(eot, later.Clears)
-		}
-	}
-	if eot <= v.Spec.EOT {
-		return v
-	}
-	ctx, cancel := m.budget.refining(ctx)
-	defer cancel()
-	d.slack += eot - v.Spec.EOT
-	if longer, err := d.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
-		return longer
 	}
 	return v
 }

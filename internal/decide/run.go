@@ -179,33 +179,52 @@ func longestBound(p *datalog.Program) (longest int) {
 	return longest
 }
 
-// lastNovelty returns the last time at which a relation changes in a way that it has not before. Unless
-// exact is set, all integers count as equal.
-func lastNovelty(ctx context.Context, run *eval.Run, id datalog.RelID, exact bool) (last int) {
-	seen, before := map[[2]string]bool{}, ""
-	for time := 1; time <= run.EOT() && ctx.Err() == nil; time++ {
-		now := contents(ctx, run, id, time, exact)
-		if change := [2]string{before, now}; now != before && !seen[change] {
-			seen[change] = true
-			last = time
-		}
-		before = now
-	}
-	return last
+// novelty finds the last time at which a value changes in a way that it has not before.
+type novelty struct {
+	last   int
+	before string
+	seen   map[[2]string]bool
 }
 
-// contents identifies the tuples of a relation in one round, with their integers only if exact is set.
-// Built-in relations count as empty.
-func contents(ctx context.Context, run *eval.Run, id datalog.RelID, time int, exact bool) string {
-	if p := run.Program(); p.BuiltIn(id) || p.Relations[id].Name == p.LocalTime {
-		return ""
+// observe records the value of the next round.
+func (n *novelty) observe(time int, value string) {
+	change := [2]string{n.before, value}
+	if value != n.before && !n.seen[change] {
+		if n.seen == nil {
+			n.seen = map[[2]string]bool{}
+		}
+		n.seen[change] = true
+		n.last = time
 	}
+	n.before = value
+}
+
+// lastNovelty returns the last time at which a relation changes in a way that it has not before. Unless
+// exact is set, all integers count as equal.
+func lastNovelty(ctx context.Context, run *eval.Run, id datalog.RelID, exact bool) int {
+	var n novelty
+	for time := 1; time <= run.EOT() && ctx.Err() == nil; time++ {
+		n.observe(time, identify(ctx, run, userTuples(run, id, time), exact))
+	}
+	return n.last
+}
+
+// userTuples returns the tuples of a relation in one round. Clocks and other built-in relations count as empty.
+func userTuples(run *eval.Run, id datalog.RelID, time int) []eval.FactID {
+	if p := run.Program(); p.BuiltIn(id) || p.Relations[id].Name == p.LocalTime {
+		return nil
+	}
+	return run.At(id, time)
+}
+
+// identify returns a text for a set of tuples, with their integers only if exact is set.
+func identify(ctx context.Context, run *eval.Run, set []eval.FactID, exact bool) string {
 	var tuples []string
 	size := 1
-	for _, f := range run.At(id, time) {
+	for _, f := range set {
 		args := run.Args(f)
 		if !exact {
-			args = slices.DeleteFunc(args, func(v datalog.Value) bool { return v.Type() == datalog.Integer })
+			args = slices.DeleteFunc(args, isInteger)
 		}
 		text := datalog.FormatTuple("", args)
 		tuples = append(tuples, text)
@@ -215,3 +234,5 @@ func contents(ctx context.Context, run *eval.Run, id datalog.RelID, time int, ex
 	slices.Sort(tuples)
 	return strings.Join(slices.Compact(tuples), ";")
 }
+
+func isInteger(v datalog.Value) bool { return v.Type() == datalog.Integer }

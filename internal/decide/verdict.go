@@ -110,7 +110,7 @@ func (c *conclusion) counterexample(ctx context.Context, fix *datalog.Program) (
 	m := c.turns.minimizer()
 	switch {
 	case c.known.found != nil:
-		v = m.minimize(ctx, fix)
+		v = m.minimize(ctx)
 	case c.turns.early != nil: // see [scheduler.sampling]
 		v = c.turns.early
 	default:
@@ -119,7 +119,8 @@ func (c *conclusion) counterexample(ctx context.Context, fix *datalog.Program) (
 	if err := cmp.Or(c.known.err, err); err != nil {
 		return nil, err
 	}
-	return m.withRepetition(ctx, m.withoutPassing(ctx, v)), nil
+	v = m.extendedToTurn(ctx, m.withoutPassing(ctx, v), fix)
+	return m.withRepetition(ctx, v), nil
 }
 
 // restsOnRandomRuns reports whether random runs have found the counterexample, or are all that is known

@@ -39,6 +39,19 @@ func (c Continuation) FirstFrom(time int) int {
 	return 0
 }
 
+// Onset returns the time from which the run always has a violated obligation. It returns 0 if the violation still
+// comes and goes after the given time.
+func (c Continuation) Onset(by int) int {
+	time := c.EOT()
+	for time > 0 && c.ViolatedAt(time) {
+		time--
+	}
+	if time >= by {
+		return 0
+	}
+	return time + 1
+}
+
 // ViolatedAt reports whether the run would violate an obligation if it ended at some time.
 func (c Continuation) ViolatedAt(time int) bool { return c.violatedAt(time) != nil }
 

@@ -20,6 +20,18 @@ func Stuck(ctx context.Context, s Subject) steady.Cycle {
 	return longest.Loop(ctx)
 }
 
+// Settle follows a run until it has done all that it will, and returns that time. The returned run is twice as
+// long, and has only the relations that can affect its obligations.
+func Settle(ctx context.Context, s Subject) (_ Continuation, by int, err error) {
+	later, err := Follow(ctx, s)
+	if err != nil {
+		return Continuation{}, 0, err
+	}
+	by = later.Steady + later.Period
+	run, err := s.run(ctx, min(2*max(by, s.Spec.EOT), s.longest()))
+	return run, by, err
+}
+
 // Unmet lists the obligations that a run violates, with the overdue tuples in place of their
 // transient relation.
 func (t Terms) Unmet(run *eval.Run) (list []datalog.Fact) {
