@@ -2,8 +2,10 @@ package molly
 
 import (
 	"context"
+	"errors"
 
 	"molly/export/text"
+	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
@@ -11,9 +13,14 @@ import (
 	"molly/provenance"
 )
 
+// maxExplainedTuples limits the memory of an explanation that the user has not asked for by name. Each
+// tuple of each round counts, and takes up to a kilobyte.
+const maxExplainedTuples = 1_000_000
+
 // Summarized returns the run and the summary of a verdict's first counterexample, for
 // [text.Verdict]. Unlike [Question.Explained], it needs only concrete runs. When the context
-// ends, the error is its cause, and there may be a run without a summary.
+// ends, the error is its cause, and there may be a run without a summary. If the summary would
+// take too much work or memory, why.Unexplained says so instead.
 func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explained, err error) {
 	if len(v.Findings) == 0 {
 		return why, nil
@@ -22,30 +29,43 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if why.Run, err = q.RunAtEOT(ctx, f.Scenario); err != nil {
 		return why, err
 	}
-	// Relations that only the invariant reads are derived before EOT only by q.Run, so prefer its
-	// result. It can fail on a size limit that the search stayed within.
-	run := why.Run
-	if complete, err := q.Run(ctx, f.Scenario); err == nil {
-		run = complete.Run
-	}
 	if w, err := q.search(ctx); err == nil {
 		why.Outlook = w.Outlook(ctx, f.Judged)
 	}
 	if q.Choice != nil && q.Choice.Lasts > 0 { // a much longer run has the violation again
 		why.Outlook.Clears, why.Outlook.LateInput = 0, nil
 	}
-	why.Summary, err = provenance.Summarize(q.limitingWaits(ctx), run, focus.Goals(run.Program(), f.Violated)...)
+	if why.Run.Facts() > maxExplainedTuples {
+		why.Unexplained = "the run has over a million tuples; molly explain finds the cause, with more memory"
+		return why, nil
+	}
+	// The summary keeps this context for its outline, so only the limit or the parent may end it.
+	limited, _ := meter.WithLimit(ctx, decide.CauseWork(q.searchEffort()))
+	// Relations that only the invariant reads are derived before EOT only by q.Run, so prefer its
+	// result. It can fail on a size limit that the search stayed within.
+	run := why.Run
+	if complete, err := q.Run(limited, f.Scenario); err == nil {
+		run = complete.Run
+	}
+	why.Summary, err = provenance.Summarize(q.limitingWaits(limited), run, focus.Goals(run.Program(), f.Violated)...)
+	if errors.Is(err, meter.ErrExhausted) && ctx.Err() == nil {
+		why.Unexplained, err = "the effort was used up before the cause was found; run molly explain", nil
+	}
 	q.label(ctx, why.Summary)
 	return why, err
 }
 
+// searchEffort returns the effort of the search that has found q's counterexample.
+func (q *Question) searchEffort() int {
+	if q.Choice != nil {
+		return q.Choice.Effort
+	}
+	return q.effort
+}
+
 // limitingWaits gives the tests of a stuck run their share of the search's effort.
 func (q *Question) limitingWaits(ctx context.Context) context.Context {
-	effort := q.effort
-	if q.Choice != nil {
-		effort = q.Choice.Effort
-	}
-	return waits.WithWork(ctx, decide.WaitsWork(effort))
+	return waits.WithWork(ctx, decide.WaitsWork(q.searchEffort()))
 }
 
 // label gives the outline of a summary, which may be nil, the labels that the spec stores.
@@ -62,7 +82,7 @@ func (q *Question) label(ctx context.Context, summary *provenance.Summary) {
 // If the context ends, the error is its cause, and the result may have a run but no Reason. An
 // incomplete search is explained from cached evaluations only.
 func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explained, err error) {
-	if why, err = q.Summarized(ctx, v); err != nil || len(v.Findings) == 0 {
+	if why, err = q.Summarized(ctx, v); err != nil || why.Summary == nil {
 		return why, err
 	}
 	f := v.Findings[0]

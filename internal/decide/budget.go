@@ -86,3 +86,6 @@ func OneMoreNodeWork(a *Answer) meter.Work { return workOf(a.Effort) / sparePart
 
 // WaitsWork returns the work for testing the waits of a counterexample that a search with some effort has found.
 func WaitsWork(effort int) meter.Work { return workOf(effort) / followPart }
+
+// CauseWork returns the work for the cause of such a counterexample. A low effort does not shorten it.
+func CauseWork(effort int) meter.Work { return workOf(max(effort, DefaultEffort)) }

@@ -28,6 +28,8 @@ type folder struct {
 	byPlace      map[place]*Moment
 	folded       map[*Moment]bool
 	again, turns map[*Moment][]*Moment
+
+	loopComparisons int
 }
 
 // fold makes the lines of a slice. Repetition is all that they leave out.

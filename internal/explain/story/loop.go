@@ -8,7 +8,10 @@ type Loop struct {
 	Varies        bool // some numbers change by a constant in each turn
 }
 
-// foldLoop finds the loop that folds the most moments.
+// maxLoopComparisons ends the search for a loop, which is quadratic in the length of a run without one.
+const maxLoopComparisons = 1_000_000
+
+// foldLoop finds the loop that folds the most moments, from the shortest period on.
 func (f *folder) foldLoop() {
 	last, most := f.story.Violated.Time, 0
 	moments := slices.DeleteFunc(slices.Clone(f.story.Slice), func(m *Moment) bool { return m.Time >= last })
@@ -18,6 +21,9 @@ func (f *folder) foldLoop() {
 	}
 	// No loop folds its first turn, so a longer period soon cannot win.
 	for period := 1; len(from(period+1)) > most && f.builder.ctx.Err() == nil; period++ {
+		if f.loopComparisons > maxLoopComparisons {
+			break
+		}
 		if turns := from(f.periodicSince(period)); len(turns) > 0 {
 			loop := &Loop{Start: turns[0].Time, Period: period}
 			if n := f.covered(loop, turns); n > most {
@@ -57,6 +63,7 @@ func (f *folder) periodicSince(period int) int {
 			if slices.Contains(turns, nil) || f.patterns[turns[0]].disturbed {
 				return time + 1
 			}
+			f.loopComparisons++
 			if regular, _ := f.regular(turns...); !regular {
 				return time + 1
 			}
