@@ -35,19 +35,7 @@ type Trail struct {
 func Compare(a, b *History) *Comparison {
 	c := &Comparison{Sides: [2]*History{a, b}, traced: map[sideFact]*Trail{}}
 	for side, h := range c.Sides {
-		other := c.Sides[1-side].Program
-		for i, r := range h.Program.Relations {
-			id := datalog.RelID(i)
-			if other != h.Program {
-				var found bool
-				id, found = other.Lookup(r.Name)
-				numbered := r.For != "" && !r.Purpose.HasTuples()
-				if !found || numbered || !slices.Equal(other.Relations[id].Types, r.Types) {
-					id = datalog.NoRelation
-				}
-			}
-			c.Relation[side] = append(c.Relation[side], id)
-		}
+		c.Relation[side] = h.matchRelations(c.Sides[1-side].Schema)
 	}
 	return c
 }
@@ -82,6 +70,10 @@ func (c *Comparison) Trace(side int, f eval.FactID) *Trail {
 		}
 	}
 	d := h.Derive(f)
+	isInput := d == nil && h.Program.Relations[fact.Relation].Choice != nil
+	if isInput && h.Program != c.Sides[1-side].Program {
+		t.start = -1 // the other run has the same scenario, so it lacks the input only for another reason
+	}
 	if d != nil {
 		t.Binding, t.start = d.Winners[0], d.Winners[0].Time
 		for _, b := range d.Winners {
@@ -218,6 +210,17 @@ func (t *Trail) End() *Trail {
 		t = t.Next
 	}
 	return t
+}
+
+// Earlier traces the previous round's copy of a lasting tuple. It returns nil unless the other run lacks that too.
+func (c *Comparison) Earlier(t *Trail) *Trail {
+	h := c.Sides[t.Side]
+	fact := h.Run.Fact(t.Fact)
+	lasts := h.Stored[fact.Relation] || (h.IsView(fact.Relation) && !h.IsMomentary(fact.Relation))
+	if before := h.Find(At(fact, fact.Time-1)); lasts && before != nil {
+		return c.Trace(t.Side, before[0])
+	}
+	return nil
 }
 
 // FirstInSameState goes back from the end of a trail to an earlier difference of the same rule and node,

@@ -11,8 +11,8 @@ import (
 	"molly/internal/explain/facts"
 )
 
-// Decision is the step of a violation's cause that a fixed program takes differently, although the
-// messages and the state that it reads are the same in both runs.
+// Decision is the step of a violation's cause that a fixed program takes differently, even if the
+// fix applies only to that node and round. A step that only follows from an earlier difference is none.
 type Decision struct {
 	Node string
 	Time int
@@ -79,11 +79,11 @@ func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.
 	}
 	d := &Decision{Node: ending.Location(end.Binding), Time: end.Binding.Time,
 		Fixed: builders[otherRun].story, violating: s}
-	var own *Step // the last step on the trail, if it is in the deciding round
-	side := ownRun
-	for _, link := range append(start.Links(), end) {
-		if step := builders[link.Side].stepOn(link); step != nil && step.Node == d.Node && step.Time == d.Time {
-			own, side = step, link.Side
+	own, side := c.stepOnTrail(builders, d, append(start.Links(), end))
+	if own == nil && !c.removesOnTrail(builders, d, start.Links()) {
+		// The rule only confirms a tuple that the other run lacked already.
+		if earlier := c.Earlier(end); earlier != nil {
+			return s.decideFrom(c, builders, earlier)
 		}
 	}
 	only := [2][]*Step{}
@@ -94,8 +94,10 @@ func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.
 			}
 		}
 	}
-	if own == nil && only[ownRun] == nil && only[otherRun] == nil && ending.IsSource(ending.Run.Relation(end.Fact)) {
-		own, side = ending.gain(end.Fact), end.Side
+	if own == nil && only[ownRun] == nil && only[otherRun] == nil {
+		if own, side = ending.derivation(end.Fact), end.Side; own == nil {
+			return nil
+		}
 	}
 	if own != nil {
 		only[side] = []*Step{own}
@@ -118,6 +120,42 @@ func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.
 			builders[end.Next.Side].stepOn(end.Next)))
 	}
 	return d
+}
+
+// stepOnTrail returns the step nearest to the origin of a trail that only one run takes in the deciding round,
+// and that run. The step can be nil.
+func (c *comparison) stepOnTrail(builders [2]*builder, d *Decision, links []*facts.Trail) (_ *Step, side int) {
+	for _, link := range slices.Backward(links) {
+		step := builders[link.Side].stepOn(link)
+		if d.isAt(step) && !c.hasTwin(builders, link.Side, step) {
+			return step, link.Side
+		}
+	}
+	return nil, ownRun
+}
+
+// removesOnTrail reports whether a trail has a tuple that the other run removes in the deciding round.
+func (c *comparison) removesOnTrail(builders [2]*builder, d *Decision, links []*facts.Trail) bool {
+	return slices.ContainsFunc(links, func(link *facts.Trail) bool {
+		kept := builders[link.Side].Run.Fact(link.Fact)
+		before, _ := c.Across(link.Side, facts.At(kept, kept.Time-1))
+		return before != nil && builders[link.Side].Stored[kept.Relation] &&
+			d.isAt(builders[opposite(link.Side)].loss(before[0]))
+	})
+}
+
+// isAt reports whether a step, which may be nil, is of the deciding node and round.
+func (d *Decision) isAt(s *Step) bool { return s != nil && s.Node == d.Node && s.Time == d.Time }
+
+// derivation returns the step that derives a tuple of a source relation in its own round, or nil. A stored
+// tuple that the previous round had too has no such step.
+func (x *Index) derivation(f eval.FactID) *Step {
+	fact := x.Run.Fact(f)
+	isKept := x.Stored[fact.Relation] && x.Has(facts.At(fact, fact.Time-1))
+	if !x.IsSource(fact.Relation) || isKept {
+		return nil
+	}
+	return x.gainAt(f)
 }
 
 // onlyQueued reports whether a trail ends at a message of the violating run that the fixed run
@@ -238,8 +276,8 @@ func (c *comparison) triggers(builders [2]*builder, d *Decision, end *facts.Trai
 		if step.Kind == Handle {
 			step = step.Trigger
 		}
-		if end.Side == otherRun {
-			step = c.twin(builders, otherRun, step)
+		if twin := c.twin(builders, end.Side, step); end.Side == otherRun || twin == nil {
+			step = twin
 		}
 		if current && step != nil && !cause.weak && !slices.Contains(list, step) {
 			list = append(list, step)

@@ -1,0 +1,40 @@
+package laws
+
+import (
+	"testing"
+
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
+	"molly/internal/explain/story"
+)
+
+func TestLawComparisons(t *testing.T) {
+	later := compared(func(d *story.Decision) { d.Time++ })
+	testTiered(t, Comparisons(), mutant{later, "step does not decide"})
+}
+
+// In these protocols, the changed rule is often several messages away from the violation.
+func TestLawComparisonsForRequests(t *testing.T) {
+	tier.Slow(t, "runs many versions of each program")
+	law := Comparisons()
+	check := law.check
+	law.check = func(t *trial) {
+		t.checked("program") // even if no constant changes its result
+		check(t)
+	}
+	testOnRequests(t, law, volume.Of(30, 2000), "deciding step", "rerun")
+}
+
+func TestFalseDecisionsAreRejected(t *testing.T) {
+	tier.Slow(t, "runs many versions of each program")
+	for problem, edit := range map[string]func(*story.Decision){
+		"misplaced deciding step": func(d *story.Decision) { d.Node = "elsewhere" },
+		"false difference":        func(d *story.Decision) { d.Fix = d.Fixed.Index.Messages },
+		"false trigger":           func(d *story.Decision) { d.Triggers = d.Bug },
+		"empty decision":          func(d *story.Decision) { d.Bug, d.Fix, d.Refusal, d.BugRefusal = nil, nil, nil, nil },
+	} {
+		if !compared(edit).Rejects(t.Context(), problem) {
+			t.Errorf("no broken decision is rejected with %q", problem)
+		}
+	}
+}
