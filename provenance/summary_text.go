@@ -257,8 +257,6 @@ func (t *timeline) describe(step Step) string {
 			text += ": deleted :- " + premises
 		} else if premises != "" {
 			text += ": needs " + premises
-		} else if !step.State {
-			text += ": not persisted"
 		}
 	case StepBlocked:
 		verb := "cannot derive "

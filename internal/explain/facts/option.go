@@ -90,6 +90,15 @@ func (h *History) PassedOver(b Binding, depth int) (first *Guard) {
 	}
 }
 
+// IsOffered reports whether a may rule offers a missing tuple, which the run does not take.
+func (h *History) IsOffered(missing datalog.Fact) bool {
+	if !h.isMay(missing.Relation) {
+		return false
+	}
+	g := h.passedOverIn(missing, 0)
+	return g != nil && g.Option.Spent == 0
+}
+
 // passedOverIn is PassedOver for the attempts to derive a missing view, or a tuple of a may rule.
 func (h *History) passedOverIn(missing datalog.Fact, depth int) *Guard {
 	if depth > maxDepth || (!h.IsView(missing.Relation) && !h.isMay(missing.Relation)) {

@@ -1,15 +1,17 @@
 package story
 
 import (
+	"context"
 	"slices"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
 )
 
-// maxComparisons limits the runs with which a story compares its own.
-const maxComparisons = 60
+// comparisonWork limits the runs with which a story compares its own.
+const comparisonWork = 2 * meter.Second
 
 // connectFaults adds every fault and input to the derivation, and links it to the step that it affects.
 // A goal gets only the inputs that it needs.
@@ -22,21 +24,25 @@ func (b *builder) connectFaults() {
 			scenario = append(scenario, f)
 		}
 	}
-	comparisons := 0
+	var spent meter.Work
+	counted := meter.Counting(b.ctx, &spent)
 	for _, f := range scenario {
 		read := b.stepFor(f) != nil
 		if read && f.Kind == failure.Input {
 			continue
 		}
-		comparisons++
+		compares := spent < comparisonWork
 		without := slices.DeleteFunc(slices.Clone(scenario), func(g failure.Fault) bool { return g == f })
-		if comparisons <= maxComparisons && !b.traceFault(f, without, read) {
+		if compares && !b.traceFault(counted, f, without, read) {
 			scenario = without // leaving it out from now on exposes the faults that it masks
 			b.story.Redundant = append(b.story.Redundant, f)
 		}
 		unrelated := b.story.Outcome != nil && f.Kind == failure.Input && slices.Contains(b.story.Redundant, f)
 		if b.stepFor(f) == nil && !unrelated {
 			b.include(b.defaultStep(f))
+			if !compares {
+				b.includeAffected(f)
+			}
 		}
 	}
 	for _, s := range b.story.Steps {
@@ -48,10 +54,20 @@ func (b *builder) connectFaults() {
 	}
 }
 
+// includeAffected adds every message that a fault affects. Without a comparison, any of them
+// may be the one that matters.
+func (b *builder) includeAffected(f failure.Fault) {
+	for _, m := range b.Messages {
+		if slices.Contains(m.Faults, f) {
+			b.include(m)
+		}
+	}
+}
+
 // traceFault finds the effects of a fault by a run without it, and connects the fault unless a
 // derivation reads it. It reports false if that run has the violation too.
-func (b *builder) traceFault(f failure.Fault, without failure.Scenario, read bool) bool {
-	other, err := b.Run.Evaluator.Run(b.ctx, b.Run.Spec, without)
+func (b *builder) traceFault(ctx context.Context, f failure.Fault, without failure.Scenario, read bool) bool {
+	other, err := b.Run.Evaluator.Run(ctx, b.Run.Spec, without)
 	if err != nil { // a scenario that is not admissible, or exceeds a limit, leaves the effect unknown
 		return true
 	}

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
 	"molly/internal/explain/facts"
 )
 
@@ -151,24 +153,42 @@ func (s *Story) Blocks(step *Step) bool {
 		!s.builder.inVain(g, step.Tuple)
 }
 
-// Tests returns the comparisons that let a node take a step of the conflict, or prepare a message.
+// Tests returns the comparisons that let a node take a step of the conflict, or prepare a message. For another
+// change of the derivation, it returns those that read a skewed clock.
 func (x *Index) Tests(s *Step) (list []*facts.Guard) {
-	if !(s.Conflict && s.Kind == Gain) && s.Kind != Prepare {
+	decides := (s.Conflict && s.Kind == Gain) || s.Kind == Prepare
+	mayBeEarly := s.selected && s.IsChange() && s.Guard == nil && x.isSkewed(s.Node, s.Time)
+	if !decides && !mayBeEarly {
 		return nil
 	}
 	for _, f := range x.readsOf(s).firings {
 		b := f.bindings[0]
+		if x.Constant[b.Rule.Head.Relation] && !x.takes(f, s) { // it holds in every round, so it is no reason
+			continue
+		}
 		for i, l := range b.Rule.Body {
 			if l.Kind != datalog.Comparison || x.IsTrivial(b, i) {
 				continue
 			}
 			g := x.Guard(b, i)
-			if !slices.ContainsFunc(list, func(known *facts.Guard) bool { return known.Source() == g.Source() }) {
+			isKnown := slices.ContainsFunc(list, func(known *facts.Guard) bool { return known.Source() == g.Source() })
+			if !isKnown && (decides || slices.ContainsFunc(g.Operands, x.isClock)) {
 				list = append(list, g)
 			}
 		}
 	}
 	return list
+}
+
+// isSkewed reports whether a fault has changed the clock of a node by some time.
+func (x *Index) isSkewed(node string, time int) bool {
+	return slices.ContainsFunc(x.Run.Scenario, func(f failure.Fault) bool {
+		return (f.Kind == failure.Clock || f.Kind == failure.Offset) && f.Node == node && f.Time <= time
+	})
+}
+
+func (x *Index) isClock(f eval.FactID) bool {
+	return x.Program.Relations[x.Run.Relation(f)].Name == x.Program.LocalTime
 }
 
 // takes reports whether a firing is that of a step, and not of a view that the step reads.

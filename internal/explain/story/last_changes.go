@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -23,6 +24,7 @@ func (b *builder) findLastChanges(attempts []waits.Wait) {
 	for _, wait := range s.Waits {
 		if wait.Refusal().Wait.Test.Confirms() {
 			blocking.merge(b.blockingReads(wait.Guard), Cause{})
+			blocking.merge(b.crossingReads(wait), Cause{})
 			b.readBinding(other, wait.Guard.Attempt)
 		}
 	}
@@ -44,6 +46,28 @@ func (b *builder) findLastChanges(attempts []waits.Wait) {
 	s.LastChanges = slices.Compact(s.LastChanges)
 }
 
+// findLastRemovals adds the removals by which a fault or input leaves the run stuck: the run without it keeps
+// the tuple, and needs it to recover. No wait has to read such a tuple, because a retry can end the wait too.
+func (b *builder) findLastRemovals() {
+	s := b.story
+	if s.Stuck == nil {
+		return
+	}
+	for _, f := range b.Run.Scenario {
+		for _, effect := range s.Effects[f] {
+			before := b.Find(facts.At(effect.Fact, effect.Time-1))
+			if effect.Holds || !b.Stored[effect.Relation] || before == nil {
+				continue
+			}
+			if loss := b.loss(before[0]); loss != nil && loss.Kind == Loss && !b.changesAgain(loss) {
+				s.LastChanges = append(s.LastChanges, loss)
+			}
+		}
+	}
+	b.sortSteps(s.LastChanges)
+	s.LastChanges = slices.Compact(s.LastChanges)
+}
+
 // changesAgain reports whether the key of a change gets another value after the end of the run.
 func (b *builder) changesAgain(change *Step) bool {
 	return b.story.Stuck.Changes(facts.At(b.KeyPattern(change.Tuple), b.story.Violated.Time))
@@ -60,7 +84,47 @@ func (x *Index) blockingReads(g *facts.Guard) *reads {
 	if g.Counted != datalog.NoRelation && g.NeedsMore() {
 		r.merge(x.lapsed(g.Count.Source), Cause{Absence: true})
 	}
+	if g.IsMissing() { // a view can end for one reason, and stay away for another
+		if inner := x.WhyNot(g.Tuple); inner != nil {
+			r.merge(x.guardReads(inner), Cause{})
+		}
+	}
 	return r
+}
+
+// crossingReads returns the steps by which the comparison of a wait fails for the first time. Its values may
+// keep growing afterwards, so their last changes decide nothing. A value in a message comes from its sender's state.
+func (b *builder) crossingReads(wait *Step) *reads {
+	r := &reads{}
+	if wait.Guard.Kind != datalog.Comparison {
+		return r
+	}
+	compared := b.guardReads(b.firstFailure(wait))
+	r.merge(compared, Cause{})
+	for _, c := range compared.causes {
+		if c.Kind == Message && !c.weak {
+			r.merge(b.readsOf(c.Step), Cause{})
+		}
+	}
+	return r
+}
+
+// firstFailure returns the guard of a wait in the first round in which it alone prevents the step. It looks
+// back only to the last time that the step succeeded.
+func (b *builder) firstFailure(wait *Step) *facts.Guard {
+	first, rule := wait.Guard, wait.Guard.Attempt.Rule
+	for want := first.Attempt.Head(); want.Time > 1 && b.ctx.Err() == nil; {
+		want.Time--
+		if b.Has(want) {
+			break
+		}
+		for _, attempt := range b.FailedAttemptsAt(wait.Node, rule, want) {
+			if slices.Equal(attempt.Failed, []int{wait.Guard.Literal}) {
+				first = cmp.Or(b.Guard(attempt, wait.Guard.Literal), first)
+			}
+		}
+	}
+	return first
 }
 
 // writesIn returns the changes of stored state among some reads.

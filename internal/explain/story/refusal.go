@@ -177,13 +177,13 @@ func (x *Index) keeping(b facts.Binding, trigger *Step) *Step {
 	return s
 }
 
-// inVain reports whether the write or deletion that a guard prevents happens anyway.
+// inVain reports whether the write or deletion that a guard prevents happens anyway, or is on offer.
 func (x *Index) inVain(g *facts.Guard, head datalog.Fact) bool {
 	if g.Keeps {
 		time := g.Attempt.Time
 		return !x.Has(facts.At(head, time)) || (time < x.Run.EOT() && !x.Has(facts.At(head, time+1)))
 	}
-	return x.derives(head, g.Attempt)
+	return x.derives(head, g.Attempt) || (g.Option == nil && x.IsOffered(head))
 }
 
 // derives reports whether the node of a failed attempt derives or sends a pattern in another way.

@@ -114,6 +114,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 		b.findWaits,  // in the last turn of the loop
 		b.markChains, // finds the old tuples, to which connectFaults links the lost updates
 		b.connectFaults,
+		b.findLastRemovals,
 		b.linkRemarks,
 		b.linkFutileRetries,
 		b.markChains,  // again, for the roots that faults and remarks add
