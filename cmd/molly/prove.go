@@ -162,7 +162,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	code := f.code(ctx, a.Proof)
 	if err = f.print(e, a); err == nil && a.Proof.Verdict == prove.Proved && !f.sources.json {
 		search := func(ctx context.Context) []verify.Warning { return e.ProofWarnings(ctx, a.Proof.Result) }
-		err = e.warnLate(ctx, code, true, search)
+		err = e.warnLate(ctx, code, false, search)
 	}
 	if err == nil && f.verbose && !f.sources.json {
 		err = searches.Write(&e.Out, t.trace)

@@ -36,7 +36,7 @@ func (t *tool) verifySizes(c *cobra.Command, f *verifyFlags, files []string) err
 func (f verifyFlags) searchSize(
 	ctx context.Context, t *tool, c *cobra.Command, p bysize.Problem, smaller *prove.Result,
 ) (*sized, error) {
-	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recoverySearch(c, t.Output.Format)}
+	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed}
 	how = decide.WithSmaller(how, smaller)
 	if !f.showsWitnesses(p.Program, t.Output.Format) {
 		how = decide.WithAnyWitnesses(how)

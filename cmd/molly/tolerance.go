@@ -33,8 +33,6 @@ type toleranceFlags struct {
 	require []string
 	format  string
 	page    pageFlag
-
-	recovery decide.RecoverySearch
 }
 
 // toleranceSpec is one argument of molly tolerance.
@@ -81,9 +79,6 @@ func (f *toleranceFlags) validate(c *cobra.Command, files []string) error {
 	if f.sources.json {
 		f.format = "json"
 	}
-	if f.format != "json" {
-		f.recovery = recoveryFor(c)
-	}
 	if c.Flags().Changed("timeout-each") {
 		f.how.RowTime = cmp.Or(f.how.RowTime, -1)
 	}
@@ -126,7 +121,7 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	if s.source, err = t.load(f.sources, []string{file}); err != nil {
 		return err
 	}
-	choose := requiringBounds(tolerance.Choosing(tolerance.WithRecovery(f.recovery, f.how)))
+	choose := requiringBounds(tolerance.Choosing(f.how))
 	t.previewWarnings(f.sources, s.source, options(f.spec, f.options))
 	if s.session, err = t.newSession(s.source, options(f.spec, f.options), choose); err != nil {
 		return err
@@ -143,7 +138,7 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 
 func (f *toleranceFlags) analyze(ctx context.Context, s *toleranceSpec, streams bool) (err error) {
 	line := terminal.NewProgress(s.session.Stderr, 0)
-	how := tolerance.WithRecovery(f.recovery, f.how)
+	how := f.how
 	how.Progress = func(done, total int, running []string) {
 		if len(running) > 0 {
 			line.Say(fmt.Sprintf("%s: %d of %d rows, checking %s", s.source.Name(), done, total, strings.Join(running, ", ")))

@@ -42,6 +42,9 @@ type verifyFlags struct {
 	// These are for watch.
 	preview func(context.Context, *molly.Program, molly.Options) // precedes the search; may be nil
 	found   *report                                              // the result
+	// recovery limits the search for the recovery time. If that is brief, so is the search for the
+	// warnings about a proof.
+	recovery decide.RecoverySearch
 }
 
 func (t *tool) verifyCommand() *cobra.Command {
@@ -87,7 +90,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if f.sizes.Counts != nil {
 		return t.verifySizes(c, f, files)
 	}
-	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recoverySearch(c, t.Output.Format)}
+	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recovery}
 	f.choose = func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 		if f.preview != nil {
 			f.preview(ctx, p, o)
@@ -144,7 +147,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		code = r.code(ctx)
 	}
 	if r.options.DeferWarnings && r.verdict.Kind == verify.Certified {
-		brief := decide.ProofOf(e.Choice) != nil && !c.Flags().Changed("effort")
+		brief := decide.ProofOf(e.Choice) != nil && f.recovery == decide.BriefRecovery
 		search := func(ctx context.Context) []verify.Warning { return e.PassWarnings(ctx, r.verdict, r.options) }
 		err = e.warnLate(ctx, code, brief, search)
 	}

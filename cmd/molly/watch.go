@@ -61,7 +61,7 @@ func (w *watching) run(c *cobra.Command, files []string) error {
 		}
 		return usageError("cannot watch the bundled protocol %s\nCopy it first: molly protocols copy %[1]s .", quote(files[0]))
 	}
-	w.files = files
+	w.files, w.flags.recovery = files, recoveryFor(c)
 	return watch.Rounds(c.Context(), w.round)
 }
 

@@ -78,7 +78,7 @@ func WarningsWork(a *Answer, effort int) meter.Work {
 	return min(b.effort/warningsPart, b.left())
 }
 
-// BriefWarningsWork replaces [WarningsWork] after a proof, if only a person reads the warnings.
+// BriefWarningsWork replaces [WarningsWork] after a proof in watch, and for each size of --sizes.
 const BriefWarningsWork = DefaultEffort * meter.Second / briefPart
 
 // OneMoreNodeWork returns the work for the search with one more node that follows a pass.

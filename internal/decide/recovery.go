@@ -17,7 +17,7 @@ type RecoverySearch int
 
 // The values of [Options.Recovery].
 const (
-	FullRecovery  RecoverySearch = iota // the rest of the effort; for an answer that a program can read
+	FullRecovery  RecoverySearch = iota // the rest of the effort; for a command that has JSON output
 	BriefRecovery                       // a sixteenth of the effort
 	SkipRecovery                        // for a caller that ignores the recovery time
 )

@@ -39,24 +39,17 @@ type Options struct {
 	// Progress, if set, is called when a row starts or ends, by one goroutine at a time.
 	Progress func(done, total int, running []string)
 
-	known       *decide.Answer        // see [After]
-	ownBreaks   bool                  // see [AfterBreak]
-	recovery    decide.RecoverySearch // see [WithRecovery]
-	onBreak     func(*Row)            // see [OnBreak]
-	slowOwnWork meter.Work            // replaces the constant in tests
-	rowWork     meter.Work            // likewise
+	known       *decide.Answer // see [After]
+	ownBreaks   bool           // see [AfterBreak]
+	onBreak     func(*Row)     // see [OnBreak]
+	slowOwnWork meter.Work     // replaces the constant in tests
+	rowWork     meter.Work     // likewise
 }
 
 // After returns options that reuse the pass with which the bounds of the own model were chosen,
 // or the sampled runs of a large spec.
 func After(pass decide.Answer, o Options) Options {
 	o.known = &pass
-	return o
-}
-
-// WithRecovery returns options that limit the search for the recovery time of each row.
-func WithRecovery(r decide.RecoverySearch, o Options) Options {
-	o.recovery = r
 	return o
 }
 

@@ -33,7 +33,7 @@ func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check,
 	p, err := row.program.Select(names...)
 	c := &check{Problem: row.Problem(a.search)}
 	c.Program = p
-	c.how = decide.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec, Recovery: a.recovery}
+	c.how = decide.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec}
 	if smaller != nil && smaller.Verdict == Certified {
 		c.how.NoProof = smaller.Reason // a wider model would fare no better
 		c.how.Effort /= proofShare

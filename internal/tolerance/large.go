@@ -14,7 +14,7 @@ import (
 
 // Choosing returns the options with which to choose the bounds of the own model.
 func Choosing(o Options) decide.Options {
-	how := decide.Prompt(decide.Options{Recovery: o.recovery})
+	how := decide.Prompt(decide.Options{})
 	return decide.SamplingIfLarge(how, decide.SamplingEffort*max(o.Effort, 1))
 }
 
@@ -138,7 +138,7 @@ func (a *analysis) proveOwn(ctx context.Context) {
 	a.pool.run("a proof", func() error {
 		problem := own.Problem(a.search)
 		problem.Source = a.source
-		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Recovery: a.recovery, Seed: 1}
+		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Seed: 1}
 		answer, err := decide.Decide(ctx, problem, decide.WithoutDeepening(how))
 		if err == nil {
 			a.known = answer
