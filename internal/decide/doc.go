@@ -17,9 +17,9 @@
 //     they exercise every property. In a full-size spec it gets no further than about ten rounds.
 //   - The proof is that of package prove (proof.go). Only it gives the verdict "proved". It has turns of its own.
 //     Interleaved steps win if the network is asynchronous and nodes have queues. The circuit wins for other specs
-//     with up to some hundred possible tuples. Lemmas win for larger ones, but give no recovery time, and fail if
-//     safety depends on timers. Their search first samples an abstract system, which can find a flaw of such a
-//     spec too. If random runs show a counter that keeps growing, only ranks are left. They win for a small spec
+//     with up to some hundred possible tuples. Lemmas win for larger ones, but give no recovery time.
+//     Their search first samples an abstract system, which can find a flaw of such a spec too.
+//     If random runs show a counter that keeps growing, only ranks are left. They win for a small spec
 //     that keeps no history of the values, and otherwise soon give up. A guard such as T < 3 stops a counter,
 //     and deadlines that rules compute from the clock do not count.
 //   - Random runs (random.go) find bugs that most runs show, however late. Guided runs (guided.go) continue

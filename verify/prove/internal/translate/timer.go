@@ -56,8 +56,7 @@ func (t *Timer) compare(a, b Column) {
 	}
 }
 
-// constant returns the value of a term without variables.
-// admitConstant reports whether a term is a small constant, and if so raises t.least above it.
+// admitConstant reports whether a term is a small constant, and if so raises t.Least above it.
 func (t *Timer) admitConstant(r *datalog.Rule, term datalog.Term) bool {
 	n, ok := linear.Constant(r, term)
 	ok = ok && n < MaxTime
