@@ -95,7 +95,7 @@ func TestMentionedCommands(t *testing.T) {
 			args := strings.Fields(line)
 			c, _, _ := root.Find(args)
 			checked++
-			if c == root && !slices.Contains([]string{"inductive", "certificate", "proofs"}, args[0]) { // these are file headers
+			if c == root && !slices.Contains([]string{"inductive", "certificate"}, args[0]) { // these are file headers
 				t.Errorf("%s: %s is not a command", name, m[0])
 			}
 			for _, arg := range args {

@@ -40,6 +40,9 @@ type Abstraction struct {
 	Sets [][]uint16 `json:"sets"`
 	// Progress is set if the proof also covers progress.
 	Progress *ProgressProof `json:"progress,omitempty"`
+
+	// largeTerms means that a term with a time can reach 2⁶². It only selects the version of the file.
+	largeTerms bool
 }
 
 // names returns a name for each set, for a certificate, which lacks the patterns.
@@ -61,7 +64,7 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 		Tuples:           [][]string{}, Sets: append([][]uint16{}, found.Sets...),
 	}
 	if x.abstract.Times != nil {
-		a.Floors = x.abstract.Times.Floors()
+		a.Floors, a.largeTerms = x.abstract.Times.Floors(), x.abstract.Times.LargeTerms
 	}
 	for _, t := range x.abstract.Universe {
 		words := []string{string(t.Kind), ""}

@@ -20,7 +20,9 @@ import (
 // The file has a line with its format, a line with the role, and then the two lines of each ordinary certificate.
 // Those list the nodes of their roles, so the file states no size that a check would not confirm.
 const (
-	formatName = "molly proofs by size"
+	// The name extends that of an ordinary certificate, so that earlier releases refuse the file as a newer
+	// version of that format.
+	formatName = "molly inductive invariant by size"
 	header     = formatName + " 1"
 )
 

@@ -35,22 +35,32 @@ func (r *rule) eachTimeTerm(yield func(datalog.Term)) {
 	}
 }
 
+// bound limits the magnitude of a variable.
+func (r *rule) bound(v datalog.VarID) float64 {
+	switch {
+	case !r.isTime(v):
+		return maxDuration
+	case r.times.isClock(r.binders[v]), r.binders[v].Relation == r.times.Origin:
+		return linear.LastRound
+	}
+	return linear.LastRound - float64(r.times.earliest)
+}
+
 // isSmall reports whether no term with a time can overflow.
 func (r *rule) isSmall() (small bool) {
-	bound := func(v datalog.VarID) float64 {
-		switch {
-		case !r.isTime(v):
-			return maxDuration
-		case r.times.isClock(r.binders[v]), r.binders[v].Relation == r.times.Origin:
-			return linear.LastRound
-		}
-		return linear.LastRound - float64(r.times.earliest)
-	}
 	small = true
 	r.eachTimeTerm(func(term datalog.Term) {
-		small = small && (term.Kind != datalog.Expression || linear.Fits(&r.Rule, term, bound))
+		small = small && (term.Kind != datalog.Expression || linear.Fits(&r.Rule, term, r.bound))
 	})
 	return small
+}
+
+// hasLargeTerm reports whether twice some term with a time can overflow; see [Times.LargeTerms].
+func (r *rule) hasLargeTerm() (found bool) {
+	r.eachTimeTerm(func(term datalog.Term) {
+		found = found || !linear.Fits(&r.Rule, apply(term, datalog.Add, term), r.bound)
+	})
+	return found
 }
 
 // largeSteps returns the branches in which a rule moves a time by a large step. Only a product can be one.
