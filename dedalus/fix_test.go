@@ -98,7 +98,7 @@ func TestFixesRemoveFindings(t *testing.T) {
 		{"// lint:ignore case nothing is\ns(\"a\")@1;", "unused-ignore", "\ns("},
 		{`w(N) :- pp(N, _)` + rest, "undefined", `w(N) :- p(N, _);`},
 		{`w(N) :- p(N, X)` + rest, "single-use", `p(N, _);`},
-		{`w(N)@async :- p(X, N)` + rest, "single-use", `p(_, N);`},
+		{`w(N) :- p(X, N)` + rest, "single-use", `p(_, N);`},
 		{`w(N)@async :- s(N)` + rest, "self-send", `w(N)@next`},
 		{`w(N) :- S(N), s(N); s("a")@1; S("b")@1;`, "case", `w(N) :- S(N), S(N); S("a")@1; S("b")@1;`},
 		{`w(N, n) :- s(N), s(n)` + rest, "case", `w(N, N) :- s(N), s(N)`},

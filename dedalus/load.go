@@ -241,7 +241,8 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		settings: ld.gather.settings, language: ld.Language, meaning: ld.Defaults,
 		sources: ld.sources, byName: ld.FileNamed, roles: values(ld.Roles), replacedNodes: ld.ReplacedNodes,
 		warnings: found, ignores: ld.ignore, misspelled: diagnosticsOf(ld.Misspelled),
-		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues,
+		tolerated: diagnosticsOf(ld.Tolerated),
+		times:     ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues,
 	}
 	d.Roles = map[string]string{}
 	for _, r := range slices.Backward(p.roles) {

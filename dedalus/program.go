@@ -28,6 +28,7 @@ type Program struct {
 	times         []unit.Timed
 	ignores       []Ignore
 	warnings      Diagnostics // from the checks, including ignored ones
+	tolerated     Diagnostics // harmless cases of a warning: not reported, but they justify an ignore comment
 
 	misspelled Diagnostics
 	overwrites []unit.Overwrite

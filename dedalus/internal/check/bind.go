@@ -11,7 +11,10 @@ import (
 	"molly/dedalus/internal/form/disjunction"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
+	"molly/internal/base/nearest"
 )
+
+const codeSingleUse = "single-use"
 
 // bound checks that a rule is safe: every variable is bound by a plain column of a positive atom,
 // or by an equality with a bound term.
@@ -52,7 +55,8 @@ func bound(u *unit.Unit, c *ast.Clause) {
 }
 
 // singletons warns about variables that a rule uses only once. Rules with a sum aggregate are
-// exempt, because each binding of such a variable contributes to the sum.
+// exempt, because each binding of such a variable contributes to the sum. So is the sender of a
+// message, which the rule uses without naming it again.
 func singletons(u *unit.Unit, c *ast.Clause) {
 	if slices.ContainsFunc(append(c.OtherHeads(), c), (*ast.Clause).Sums) {
 		return
@@ -61,17 +65,24 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 	bound := ast.BoundVariables(c)
 	once := func(e *ast.Expr, hint, instead string) {
 		e.Variables(func(v *ast.Expr) {
-			if !repeated[v.Pos] && bound[v.Name] && !strings.HasPrefix(v.Name, "_") {
-				hint := hint
-				if e == v && instead != "" && hasString(u, v.Name) {
-					hint += fmt.Sprintf(", or `%q` to match that string", v.Name)
-				} else if instead != "" && onlyNamesLocation(c, v) {
-					hint = report.NamedLocationHint
-				}
-				u.Warn(v.Span, "single-use", fmt.Sprintf("the variable %s is used only once", writtenName(c, v)), hint)
-				if e == v {
-					u.FixWith(instead, v.Span.Replace(instead))
-				}
+			if repeated[v.Pos] || !bound[v.Name] || strings.HasPrefix(v.Name, "_") {
+				return
+			}
+			hint := hint
+			switch {
+			case instead == "":
+			case e == v && hasString(u, v.Name):
+				hint += fmt.Sprintf(", or `%q` to match that string", v.Name)
+			case !onlyNamesLocation(c, v):
+			case destinations(c) != nil && !resemblesConstant(u, v.Name):
+				u.Tolerate(v.Span, codeSingleUse)
+				return
+			default:
+				hint = report.NamedLocationHint
+			}
+			u.Warn(v.Span, codeSingleUse, fmt.Sprintf("the variable %s is used only once", writtenName(c, v)), hint)
+			if e == v {
+				u.FixWith(instead, v.Span.Replace(instead))
 			}
 		})
 	}
@@ -126,13 +137,15 @@ func writtenName(c *ast.Clause, v *ast.Expr) string {
 
 // onlyNamesLocation reports whether a single-use variable is the location of a rule, and no other atom
 // binds a further variable. It could be a misspelling of such a variable, which would remove a join.
+// The destination of a message does not count, because a node rarely sends to itself.
 func onlyNamesLocation(c *ast.Clause, v *ast.Expr) bool {
 	if c.Location() != v {
 		return false
 	}
+	known := slices.Concat(c.Home().Args, destinations(c))
 	isFurther := func(a *ast.Expr) bool {
-		inHome := slices.ContainsFunc(c.Home().Args, func(b *ast.Expr) bool { return ast.SameTerm(a, b) })
-		return a.Kind == datalog.Variable && !inHome
+		same := func(b *ast.Expr) bool { return ast.SameTerm(a, b) }
+		return a.Kind == datalog.Variable && !slices.ContainsFunc(known, same)
 	}
 	for _, variant := range c.Combinations() {
 		for _, l := range variant.Body {
@@ -142,6 +155,26 @@ func onlyNamesLocation(c *ast.Clause, v *ast.Expr) bool {
 		}
 	}
 	return true
+}
+
+// destinations returns the first column of each message that a rule sends.
+func destinations(c *ast.Clause) (list []*ast.Expr) {
+	for _, head := range append(c.OtherHeads(), c) {
+		if head.Timing == datalog.Asynchronous && len(head.Cols) > 0 {
+			list = append(list, head.Cols[0].Expr)
+		}
+	}
+	return list
+}
+
+// resemblesConstant reports whether a variable could be a node without its quotes, or a misspelled
+// constant. As a sender, it would let every node send the message.
+func resemblesConstant(u *unit.Unit, name string) bool {
+	var constants []string
+	for _, k := range u.Consts {
+		constants = append(constants, k.Name)
+	}
+	return u.IsNode(datalog.String(name)) || nearest.Typo(name, constants) != ""
 }
 
 // hasString reports whether a fact or a head has a string. Other languages write such values without quotes.

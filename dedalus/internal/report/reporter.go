@@ -16,6 +16,7 @@ type Reporter struct {
 	Files     []*File // in load order
 	FileNamed map[string]*File
 	List      []Finding
+	Tolerated []Finding // see [Reporter.Tolerate]
 
 	Ctx   context.Context // nil if loading cannot be canceled
 	steps int
@@ -98,6 +99,11 @@ func (r *Reporter) Fail(at ast.Span, code, message, hint string, notes ...Note) 
 // Warn reports a warning.
 func (r *Reporter) Warn(at ast.Span, code, message, hint string, notes ...Note) {
 	r.report(warningLevel, at, code, message, hint, notes)
+}
+
+// Tolerate records a harmless case of a warning. It is not reported, but a lint:ignore comment may name it.
+func (r *Reporter) Tolerate(at ast.Span, code string) {
+	r.Tolerated = append(r.Tolerated, Finding{Level: warningLevel, Pos: at.Pos, Code: code})
 }
 
 // Failed reports whether there is an error.
