@@ -102,6 +102,11 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	}
 	ctx, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
+	list = c.search(ctx, checks, effort)
+	return c.withoutFiniteWaits(ctx, list) // last, so that it takes no work from a search
+}
+
+func (c *passChecks) search(ctx context.Context, checks []passCheck, effort int) (list []verify.Warning) {
 	if c.proof != nil {
 		list, checks = c.withoutFaults(ctx, checks)
 	}
@@ -132,6 +137,19 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 		Text: fmt.Sprintf("the search for %s was cut short: %s", strings.Join(unfinished, ", "), decide.DescribeLimit(limit)),
 		Hint: "the verdict stands; to search longer, " + decide.Remedy(limit, effort),
 	})
+}
+
+// withoutFiniteWaits applies [verify.WithoutFiniteWaits] under all faults, even if a warning needed none.
+func (c *passChecks) withoutFiniteWaits(ctx context.Context, list []verify.Warning) []verify.Warning {
+	if !slices.ContainsFunc(list, func(w verify.Warning) bool { return w.Code == "hidden-wait" }) {
+		return list
+	}
+	o := c.question.options()
+	o.Outcomes = verify.AllRuns // the search has its own invariant
+	if c.proof != nil {
+		o.Spec = c.proofBounds(ctx)
+	}
+	return verify.WithoutFiniteWaits(ctx, c.question.Source().Datalog(), o, list)
 }
 
 // withoutFaults tries the checks of a proof on the runs without faults, which is far cheaper. It returns the

@@ -126,11 +126,13 @@ func (w *rewriter) reserveName(name string, n int) {
 //	p.overdue(X) :- p(X), p.lasted(X);
 //	p.lasted(X)@next :- p.overdue(X);
 //	p.began(0)@next :- calm(0);
-func (w *rewriter) sinceEFF(p RelID) RelID {
+func (w *rewriter) sinceEFF(p RelID) RelID { return w.heldSince(p, holds(w.rewritten.calm, nowhere)) }
+
+// heldSince is [rewriter.sinceEFF] from the first round in which a lasting fact holds.
+func (w *rewriter) heldSince(p RelID, calm Literal) RelID {
 	x := w.tuple(p)
 	present, overdue := holds(p, x...), holds(w.observer(p, OverdueHelper), x...)
 	lasted, began := holds(w.observer(p, LastedHelper), x...), holds(w.observer(p, BeganHelper, Integer), nowhere)
-	calm := holds(w.rewritten.calm, nowhere)
 	w.add(Deductive, overdue, present, calm, not(began))
 	w.add(Deductive, overdue, present, lasted)
 	w.add(Inductive, lasted, overdue)
@@ -183,12 +185,8 @@ func (w *rewriter) judgeTransient(t *Transient) {
 	exercised := holds(overdue(seen.Atom.Relation), nowhere)
 	t.Overdue = overdue(t.Relation)
 
-	late, violates := holds(w.helper(t.Relation, LateHelper, Integer), nowhere), []Literal{holds(t.Overdue, x...)}
-	// A node that crashed for good cannot end its tuples, so it is excused.
-	if w.Relations[t.Relation].Types[0] == Text {
-		violates = append(violates, not(holds(w.Crash, wildcardTerm, x[0], wildcardTerm)))
-	}
-	w.add(Deductive, late, violates...)
+	late := holds(w.helper(t.Relation, LateHelper, Integer), nowhere)
+	w.add(Deductive, late, w.unexempt(t.Overdue)...)
 
 	// The program's own pre and post may have more columns, which any constant can fill.
 	name := []Term{{Kind: Constant, Value: String(w.Relations[t.Relation].Name)}}
@@ -201,6 +199,17 @@ func (w *rewriter) judgeTransient(t *Transient) {
 	}
 	w.add(Deductive, holds(w.Pre, name...), exercised)
 	w.add(Deductive, holds(w.Post, name...), seen, not(late))
+}
+
+// unexempt returns the premises that match the overdue tuples that count. A node that crashed for good
+// cannot end its tuples, so it is exempt.
+func (w *rewriter) unexempt(overdue RelID) []Literal {
+	x := w.tuple(overdue)
+	premises := []Literal{holds(overdue, x...)}
+	if w.Relations[overdue].Types[0] == Text {
+		premises = append(premises, not(holds(w.Crash, wildcardTerm, x[0], wildcardTerm)))
+	}
+	return premises
 }
 
 // effMissing reports whether the rules for transient relations assume another EFF than that of spec.

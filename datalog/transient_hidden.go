@@ -10,19 +10,55 @@ import "slices"
 // tuple are the first premises of the violation. It also returns the other columns. The program is nil if no
 // column changes.
 func (p *Program) WithRenewals(t Transient) (_ *Program, steady []int) {
-	source, r := p.WithoutFaults(), p.Relations[t.Relation]
-	for column := range r.Arity() {
-		replaced := r.Key != nil && !slices.Contains(r.Key, column)
-		if !replaced && !source.changes(t.Relation, column, map[[2]int]bool{}) {
-			steady = append(steady, column)
-		}
-	}
-	if len(steady) == r.Arity() {
+	steady = p.steadyColumns(t.Relation)
+	if len(steady) == p.Relations[t.Relation].Arity() {
 		return nil, nil
 	}
 	w := p.probing(t.Relation)
 	w.forbidRenewal(t.Relation, steady, holds(w.rewritten.calm, nowhere))
 	return w.finish(), steady
+}
+
+// WithLongWaits returns a program whose only invariant is violated if a wait holds in every round from one
+// time to another, or exceeds the bound of its declaration. A wait is a tuple of a transient relation
+// without its changing columns.
+func (p *Program) WithLongWaits(t Transient, from, until int) *Program {
+	w := p.probing(t.Relation)
+	w.Lasting = slices.Clone(w.Lasting)
+	since := func(time int) Literal {
+		id := w.observer(t.Relation, CalmHelper, Integer)
+		w.Lasting = append(w.Lasting, Fact{Relation: id, Args: []Value{nowhere.Value}, Time: time, Pos: t.Pos})
+		return holds(id, nowhere)
+	}
+	tuple := w.tuple(t.Relation)
+	var columns []Term
+	var types []Type
+	for _, column := range p.steadyColumns(t.Relation) {
+		columns = append(columns, tuple[column])
+		types = append(types, p.Relations[t.Relation].Types[column])
+	}
+	wait := w.observer(t.Relation, SeenHelper, types...)
+	w.add(Deductive, holds(wait, columns...), holds(t.Relation, tuple...))
+
+	x := w.tuple(wait)
+	violation := holds(w.Never, x[0])
+	w.add(Deductive, violation, append(w.unexempt(w.heldSince(wait, since(from))), since(until))...)
+	if t.Bounded {
+		w.add(Deductive, violation, w.unexempt(w.olderThan(wait, t.Within))...)
+	}
+	return w.finish()
+}
+
+// steadyColumns lists the columns of a relation that identify a wait, unlike an attempt number.
+func (p *Program) steadyColumns(id RelID) (steady []int) {
+	source, r := p.WithoutFaults(), p.Relations[id]
+	for column := range r.Arity() {
+		replaced := r.Key != nil && !slices.Contains(r.Key, column)
+		if !replaced && !source.changes(id, column, map[[2]int]bool{}) {
+			steady = append(steady, column)
+		}
+	}
+	return steady
 }
 
 // forbidRenewal adds the invariant that, under the given conditions, no tuple of a relation replaces one

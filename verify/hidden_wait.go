@@ -7,10 +7,16 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/internal/base/meter"
 )
 
+const codeHiddenWait = "hidden-wait"
+
+// longWaitWork limits each search of [WithoutFiniteWaits], which can only spare the user a warning.
+const longWaitWork = meter.Second
+
 // HiddenWaits warns about each transient relation in which a changing column restarts the count of rounds.
-// It fails like [World.Verify].
+// [WithoutFiniteWaits] removes the harmless ones. It fails like [World.Verify].
 func (w *World) HiddenWaits(ctx context.Context, strategy Strategy) (list []Warning, err error) {
 	for _, t := range w.program.Transients {
 		probe, steady := w.program.WithRenewals(t)
@@ -23,13 +29,39 @@ func (w *World) HiddenWaits(ctx context.Context, strategy Strategy) (list []Warn
 		}
 		if found != nil {
 			list = append(list, Warning{
-				Code: "hidden-wait", Pos: t.Pos,
+				Code: codeHiddenWait, Pos: t.Pos,
 				Text: fmt.Sprintf("%s replaces %s %s, which counts as the end of the wait", found.tuple(1), found.tuple(0), found.when()),
 				Hint: renewalHint(w.program.Relations[t.Relation], steady),
 			})
 		}
 	}
 	return list, nil
+}
+
+// WithoutFiniteWaits removes each warning of [World.HiddenWaits] whose waits all end in time, however often
+// their tuples are replaced, as in a sequence of requests. A wait ends in time if it keeps its declared
+// bound, and does not last from o.Spec.EOT to twice that time. An endless retry that the warning's search
+// can see does last that long. If a limit ends a search, its warning stays.
+//
+// p is the program before its inputs are listed, and o has the nodes and the failure model of that search.
+func WithoutFiniteWaits(ctx context.Context, p *datalog.Program, o Options, list []Warning) []Warning {
+	return slices.DeleteFunc(slices.Clone(list), func(w Warning) bool {
+		i := slices.IndexFunc(p.Transients, func(t datalog.Transient) bool { return t.Pos == w.Pos })
+		return w.Code == codeHiddenWait && i >= 0 && waitsEnd(ctx, p, p.Transients[i], o)
+	})
+}
+
+func waitsEnd(ctx context.Context, p *datalog.Program, t datalog.Transient, o Options) bool {
+	ctx, cancel := meter.WithLimit(ctx, longWaitWork)
+	defer cancel()
+	from := o.Spec.EOT
+	o.Spec.EOT *= 2
+	w, err := NewSearchWorldContext(ctx, p.WithLongWaits(t, from, o.Spec.EOT), o)
+	if err != nil {
+		return false
+	}
+	v, err := w.Verify(ctx, Options{Strategy: Symbolic, verdictOnly: true})
+	return err == nil && v.Kind == Certified
 }
 
 // renewalHint offers no clauses to paste, because only the author can tell a retry from new work.

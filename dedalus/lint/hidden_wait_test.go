@@ -7,6 +7,7 @@ func TestHiddenWaits(t *testing.T) {
 go("c")@1; req("s", 1)@async :- go(_);
 `
 	const attempt = `persistent n(C, A) key(C); n("c", 0)@1; n(C, 1 - A)@next :- n(C, A);`
+	const twoRequests = `w("c", 1)@2..3; w(C, 2)@next :- w(C, 1), now(C, 3); w(C, 2)@next :- w(C, 2), now(C, 4);`
 	checkCode(t, "hidden-wait", frame, map[string]string{
 		attempt + `transient n;`:                                         `n("c", 0) replaces n("c", 1) at time 3 without faults`,
 		attempt + `w(C, 7, A) :- n(C, A); transient w;`:                  "only a retry changes column 3,",
@@ -15,6 +16,17 @@ go("c")@1; req("s", 1)@async :- go(_);
 		`w("c", T) :- now("c", T); transient w;`:                         "replaces",
 		`persistent w(C, I) key(C); w(C, 1)@next :- go(C); transient w;`: "",
 		`w("c", 1)@1..3; w("c", 2)@4..5; transient w;`:                   "",
+
+		// A wait that ends hides nothing, unless it exceeds the bound.
+		twoRequests + `transient w;`:          "",
+		twoRequests + `transient w within 4;`: "",
+		twoRequests + `transient w within 2;`: `w("c", 2) replaces w("c", 1)`,
+		// A harmless replacement does not mask an endless retry, even one that begins after EFF.
+		twoRequests + `w("c", 3)@6; w(C, 7 - I)@next :- w(C, I), I > 2; transient w;`: "replaces",
+		// Only a loss makes this wait endless.
+		twoRequests + `persistent ok; ok("c")@async :- req(_, _);
+			w(C, 3)@next :- w(C, 2), notin ok(C);
+			w(C, 7 - I)@next :- w(C, I), I > 2; transient w;`: "replaces",
 
 		`transient req;`:                        "req is a message",
 		`queue req; transient req;`:             "req is a message",

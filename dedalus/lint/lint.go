@@ -38,8 +38,8 @@ import (
 func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, error) {
 	expected, wrong := expectations(ctx, p)
 	shown, evaluated, err := evaluate(ctx, p, expected)
-	found := slices.Concat(p.AllFindings(), wrong, shown)
-	unused := p.UnusedIgnores(found, func(code string) bool {
+	found := slices.Concat(p.AllFindings(), wrong, shown.found)
+	unused := p.UnusedIgnores(slices.Concat(found, shown.tolerated), func(code string) bool {
 		switch {
 		case slices.Contains(evaluatedCodes, code):
 			return evaluated
@@ -59,32 +59,41 @@ var (
 )
 
 // evaluate runs the dynamic checks, and reports whether they covered all executions.
-func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expectation) (dedalus.Diagnostics, bool, error) {
+func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expectation) (findings, bool, error) {
 	s, err := p.UnlistedSetting(dedalus.Settings{})
 	if err != nil {
-		return nil, false, nil // no complete directive, so nothing to evaluate
+		return findings{}, false, nil // no complete directive, so nothing to evaluate
 	}
 	_, s.Spec.Inputs, err = p.WithInputs(s, func() (*datalog.Program, error) {
 		return p.Datalog().WithChoicesContext(ctx, s.Nodes, s.Spec)
 	})
 	if err != nil {
-		return nil, false, context.Cause(ctx) // past a size limit, the static checks stand
+		return findings{}, false, context.Cause(ctx) // past a size limit, the static checks stand
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
 	for _, check := range []func() error{
 		l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState,
-		l.racingUpdates, l.searching((*verify.World).HiddenWaits), l.missingReturns, l.searching((*verify.World).ReusedIDs),
+		l.racingUpdates, l.hiddenWaits, l.missingReturns, l.searching((*verify.World).ReusedIDs),
 		l.searching((*verify.World).TimerResets),
 	} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
-			return append(l.found, l.overflow(wrong)), false, nil
+			l.found = append(l.found, l.overflow(wrong))
+			return l.findings, false, nil
 		case err != nil:
-			return l.found, false, err
+			return l.findings, false, err
 		}
 	}
-	return l.found, true, nil
+	return l.findings, true, nil
+}
+
+// findings are the results of the dynamic checks.
+type findings struct {
+	found dedalus.Diagnostics
+	// tolerated justify an ignore comment even if found lacks them, because a search under other bounds
+	// can report them.
+	tolerated dedalus.Diagnostics
 }
 
 // linter checks one program under one failure model.
@@ -96,7 +105,7 @@ type linter struct {
 	world        *verify.World
 	vacuityFacts *verify.Owing
 	free         *verify.Judged // the failure-free run
-	found        dedalus.Diagnostics
+	findings
 }
 
 // evaluate evaluates the program under the failure model of its directive.
@@ -154,6 +163,17 @@ func (l *linter) crashedState() error {
 func (l *linter) racingUpdates() error {
 	list, err := l.world.RacingUpdates(l.ctx, verify.Symbolic, nil)
 	l.warned(list)
+	return err
+}
+
+// hiddenWaits warns if a changing column can hide a long wait.
+func (l *linter) hiddenWaits() error {
+	list, err := l.world.HiddenWaits(l.ctx, verify.Symbolic)
+	o := verify.Options{Spec: l.setting.Spec, Nodes: l.setting.Nodes}
+	l.warned(verify.WithoutFiniteWaits(l.ctx, l.datalog(), o, list))
+	for _, w := range list {
+		l.tolerated = append(l.tolerated, dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Pos: w.Pos})
+	}
 	return err
 }
 
