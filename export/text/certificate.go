@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/front/render/scope"
+	"molly/internal/spec/roles"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -62,7 +63,7 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 	p := &printer{Style: style, w: w}
 	p.printf("%s: ", p.Paint(Good, "valid"))
 	if c.Verdict == certify.Counterexample {
-		p.printf("%s violates its invariant under %v in this execution\n", program, c.Spec)
+		p.printf("%s violates its invariant under %v in this execution\n", program, roles.WithRanges(c.Spec))
 		p.printf("  faults: %s\n", listed(c.Faults))
 		if len(c.Inputs) > 0 {
 			p.printf("  inputs: %s\n", listed(c.Inputs))
@@ -82,7 +83,7 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 			p.printf("  forbidden: %s\n", listed(never))
 		}
 	} else {
-		p.printf("no admissible faults violate the invariant of %s under %v\n", program, c.Spec)
+		p.printf("no admissible faults violate the invariant of %s under %v\n", program, roles.WithRanges(c.Spec))
 	}
 	switch {
 	case c.Verdict == certify.Counterexample:
@@ -96,7 +97,7 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 	if c.Verdict != certify.Counterexample {
 		p.printf("  not checked: vacuity and sometimes claims\n")
 	}
-	p.printf("  nodes: %s\n", failure.QuoteNodes(c.Nodes))
+	p.printf("  nodes: %s\n", failure.QuoteNodes(roles.Ranges(c.Nodes)))
 	if len(c.Constants) > 0 {
 		p.printf("  constants: %s\n", listed(c.Constants))
 	}

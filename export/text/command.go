@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/setting"
 	"molly/internal/base/shell"
+	"molly/internal/spec/roles"
 	"molly/verify"
 )
 
@@ -20,7 +21,7 @@ func (s Subject) Command(command string, faults failure.Scenario) string {
 	words = append(words,
 		"--eot", strconv.Itoa(s.Spec.EOT), "--eff", strconv.Itoa(s.Spec.EFF),
 		"--crashes", strconv.Itoa(s.Spec.Crashes), "--nodes", Quote(failure.QuoteNodes(s.Nodes)))
-	for _, w := range WiderFlags(s.shown(s.Spec), s.Own) {
+	for _, w := range WiderFlags(roles.Abbreviate(s.Program, s.Spec), s.Own) {
 		words = append(words, Quote(w))
 	}
 	for _, f := range faults {

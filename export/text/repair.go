@@ -9,6 +9,7 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 
 	"molly/internal/base/numeral"
+	"molly/internal/spec/roles"
 	"molly/verify"
 	"molly/verify/prove"
 	"molly/verify/repair"
@@ -108,7 +109,7 @@ func (p *printer) diff(c repair.Change) {
 func (p *printer) evidence(x repair.Suggestion, r *repair.Result) {
 	var bounds []string
 	for _, spec := range x.Certified {
-		bounds = append(bounds, spec.String())
+		bounds = append(bounds, roles.WithRanges(spec).String())
 	}
 	p.printf("\n  certified  %s\n", strings.Join(bounds, " and "))
 	if x.Proof != prove.Proved && x.Certified[len(x.Certified)-1].EOT < r.Verdict.Spec.EOT {

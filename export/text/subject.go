@@ -34,8 +34,10 @@ type Subject struct {
 // Name names the program in a sentence.
 func (s Subject) Name() string { return strings.Join(s.Files, " ") }
 
-// shown returns a failure model as the output writes it.
-func (s Subject) shown(spec failure.Spec) failure.Spec { return roles.Abbreviate(s.Program, spec) }
+// shown returns a failure model as prose writes it.
+func (s Subject) shown(spec failure.Spec) failure.Spec {
+	return roles.WithRanges(roles.Abbreviate(s.Program, spec))
+}
 
 // tuple writes a tuple of a relation, without a time.
 func (s Subject) tuple(r datalog.RelID, args []datalog.Value) string {

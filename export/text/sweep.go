@@ -7,6 +7,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/spec/roles"
 	"molly/sweep"
 	"molly/verify"
 )
@@ -55,11 +56,11 @@ func SweepTitle(w io.Writer, s Subject, o sweep.Options) error {
 }
 
 func sweepTitle(s Subject, o sweep.Options) string {
-	more := s.Spec.More()
+	more := roles.WithRanges(s.Spec).More()
 	if more != "" {
 		more = "; " + more
 	}
-	nodes := strings.Join(s.Nodes, ", ")
+	nodes := roles.List(s.Nodes)
 	return fmt.Sprintf("%s: EOT up to %d, %s, nodes %s%s", sweptName(s), o.MaxEOT, crashRange(o), nodes, more)
 }
 
@@ -113,7 +114,7 @@ func paperSpec(spec failure.Spec) string {
 	if spec.EFF == 1 {
 		spec.EFF = 0
 	}
-	return spec.String()
+	return roles.WithRanges(spec).String()
 }
 
 // answer names the answer of a cell.

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"molly/dedalus"
+	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 )
 
@@ -42,7 +43,7 @@ func (t Tolerated) cells() [][]string {
 	cells := [][]string{{"Row", "Assumption", "Result"}}
 	for i := range t.Table.Rows {
 		row := &t.Table.Rows[i]
-		cells = append(cells, []string{row.Name, row.Assumption, t.Table.Describe(row)})
+		cells = append(cells, []string{row.Name, roles.RangesIn(row.Assumption, row.Spec), t.Table.Describe(row)})
 	}
 	return cells
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/internal/spec/counter"
+	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 )
 
@@ -22,7 +23,7 @@ func comparison(specs []Tolerated) [][]string {
 	cells := [][]string{{"Row"}, {"own model"}}
 	for _, t := range specs {
 		cells[0] = append(cells[0], t.Subject.Name())
-		cells[1] = append(cells[1], t.Table.Spec.String())
+		cells[1] = append(cells[1], roles.WithRanges(t.Table.Spec).String())
 	}
 	for _, named := range longest.Table.Rows {
 		line := []string{named.Name}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/internal/base/numeral"
+	"molly/internal/spec/roles"
 	"molly/verify"
 )
 
@@ -42,25 +43,27 @@ func Since(w io.Writer, style Style, last *verify.Verdict, now Standing) error {
 
 // standing formats a verdict on one line.
 func (p *printer) standing(v *verify.Verdict, proof string) string {
-	switch {
-	case v == nil:
+	if v == nil {
 		return ""
+	}
+	spec := roles.WithRanges(v.Spec)
+	switch {
 	case v.Kind == verify.Counterexample && len(v.Findings) > 0:
-		return fmt.Sprintf("%s %v under %v", p.Paint(Bad, "counterexample"), v.Findings[0].Scenario, v.Spec)
+		return fmt.Sprintf("%s %v under %v", p.Paint(Bad, "counterexample"), v.Findings[0].Scenario, spec)
 	case v.Inconclusive() != "":
-		return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, "inconclusive"), v.Spec, v.Inconclusive())
+		return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, "inconclusive"), spec, v.Inconclusive())
 	case v.Kind == verify.Certified && v.OnlyClaims:
-		return fmt.Sprintf("reached under %v; %s", v.Spec, verify.NoInvariant)
+		return fmt.Sprintf("reached under %v; %s", spec, verify.NoInvariant)
 	case v.Kind == verify.Certified && v.Vacuous:
-		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "vacuous"), v.Spec)
+		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "vacuous"), spec)
 	case v.Grade() == verify.GradeWeakPass:
-		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "partly vacuous"), v.Spec)
+		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "partly vacuous"), spec)
 	case v.Grade() == verify.GradePass && !v.HasBounds():
 		return p.Paint(Good, "proved") + strings.TrimPrefix(proof, "proved")
 	case v.Grade() == verify.GradePass:
-		return fmt.Sprintf("%s under %v", p.Paint(Good, "certified"), v.Spec)
+		return fmt.Sprintf("%s under %v", p.Paint(Good, "certified"), spec)
 	}
-	return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, string(v.Kind)), v.Spec, v.Reason)
+	return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, string(v.Kind)), spec, v.Reason)
 }
 
 // Watching prints the watched files.

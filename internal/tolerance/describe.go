@@ -11,11 +11,13 @@ import (
 	"molly/internal/explain/focus"
 	"molly/internal/spec/claim"
 	"molly/internal/spec/counter"
+	"molly/internal/spec/roles"
 )
 
 // Introduction returns sentences that describe the own model and the classes of the invariants.
 func (r *Result) Introduction() []string {
-	list := []string{fmt.Sprintf("The spec's own failure model is %v, with nodes %s.", r.Spec, strings.Join(r.Nodes, ", "))}
+	list := []string{fmt.Sprintf("The spec's own failure model is %v, with nodes %s.",
+		roles.WithRanges(r.Spec), roles.List(r.Nodes))}
 	if r.Spec.EFF <= 1 && r.Own().Spec.More() != r.Spec.More() {
 		list = append(list, "That EFF leaves no time for message faults, restarts or pauses, unless a row names them.")
 	}

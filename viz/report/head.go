@@ -14,6 +14,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/render/summary"
+	"molly/internal/spec/roles"
 	"molly/verify"
 	"molly/viz/sample"
 )
@@ -78,10 +79,10 @@ func (f *filler) runCommand(spec failure.Spec, faults failure.Scenario) string {
 func (f *filler) facts() []Fact {
 	v, program := f.Verdict, f.Program.Datalog()
 	if f.proved() || f.stated().Spec != v.Spec {
-		facts := []Fact{{Name: "nodes", Text: strings.Join(v.Nodes, ", ")}}
+		facts := []Fact{{Name: "nodes", Text: roles.List(v.Nodes)}}
 		if v.HasBounds() {
 			facts = append(facts,
-				Fact{Name: "executions", Text: fmt.Sprintf("examples under %v", v.Spec)},
+				Fact{Name: "executions", Text: fmt.Sprintf("examples under %v", roles.WithRanges(v.Spec))},
 				Fact{Name: "command", Text: f.Command})
 		}
 		return facts
@@ -95,9 +96,10 @@ func (f *filler) facts() []Fact {
 		faults = "message faults"
 	}
 	return []Fact{
-		{Name: "failure model", Text: fmt.Sprintf("%v: runs end at time EOT = %d, %s before EFF = %d, crashes up to %d", v.Spec, v.Spec.EOT, faults, v.Spec.EFF, v.Spec.Crashes)},
-		{Name: "admissible", Text: v.Spec.DescribeOn(v.Nodes)},
-		{Name: "nodes", Text: strings.Join(v.Nodes, ", ")},
+		{Name: "failure model", Text: fmt.Sprintf("%v: runs end at time EOT = %d, %s before EFF = %d, crashes up to %d",
+			roles.WithRanges(v.Spec), v.Spec.EOT, faults, v.Spec.EFF, v.Spec.Crashes)},
+		{Name: "admissible", Text: roles.RangesIn(v.Spec.DescribeOn(v.Nodes), v.Spec)},
+		{Name: "nodes", Text: roles.List(v.Nodes)},
 		{Name: "checked", Text: verify.DescribeJudged(program, v.Spec.EOT)},
 		{Name: "size", Text: v.DescribeSize()},
 		{Name: "search", Text: effort},

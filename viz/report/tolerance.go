@@ -1,6 +1,9 @@
 package report
 
-import "molly/internal/tolerance"
+import (
+	"molly/internal/spec/roles"
+	"molly/internal/tolerance"
+)
 
 // Tolerance is a tolerance table for a page.
 type Tolerance struct {
@@ -31,7 +34,7 @@ func newTolerance(t *Tolerance) *toleranceData {
 	d := &toleranceData{Introduction: r.Introduction(), Notes: r.Notes()}
 	for i := range r.Rows {
 		row := &r.Rows[i]
-		shown := toleranceRow{Name: row.Name, Assumption: row.Assumption, Result: r.Describe(row)}
+		shown := toleranceRow{Name: row.Name, Assumption: roles.RangesIn(row.Assumption, row.Spec), Result: r.Describe(row)}
 		switch {
 		case row.Verdict == tolerance.NotApplicable:
 		case row.Verdict == tolerance.Breaks:

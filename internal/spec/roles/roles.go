@@ -1,5 +1,5 @@
 // Package roles finds the clients among a program's roles, and writes a failure model with the names of
-// those roles, as its directive does.
+// those roles and with ranges of nodes, as its directive does.
 package roles
 
 import (

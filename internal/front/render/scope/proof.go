@@ -9,6 +9,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/spec/claim"
+	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 	"molly/verify/prove"
 )
@@ -17,7 +18,7 @@ import (
 func OfProof(program *datalog.Program, r *prove.Result) Scope {
 	var s Scope
 	s.model(program, r.Options.Nodes, nil, r.Options.Outcomes)
-	s.Add(Faults, "%s", claim.Faults(program, r.Options.Spec))
+	s.Add(Faults, "%s", claim.Faults(program, roles.WithRanges(r.Options.Spec)))
 	s.proofLimits(program, r)
 	if r.Invariant != nil {
 		s.provedBounds(r.Recovery)

@@ -12,6 +12,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/spec/claim"
 	"molly/internal/spec/counter"
+	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 	"molly/verify"
 )
@@ -103,9 +104,9 @@ const DefaultApplies = "No invariant is stated, so the default applies: " +
 
 // model states the instance of a program that was checked. bounds is nil for runs of any length.
 func (s *Scope) model(program *datalog.Program, nodes []string, bounds *failure.Spec, outcomes verify.Outcomes) {
-	s.Add(Model, "nodes %s", strings.Join(nodes, ", "))
+	s.Add(Model, "nodes %s", roles.List(nodes))
 	if bounds != nil {
-		s.Add(Model, "%s, bounds %v", numeral.Count(bounds.EOT, "round"), *bounds)
+		s.Add(Model, "%s, bounds %v", numeral.Count(bounds.EOT, "round"), roles.WithRanges(*bounds))
 	}
 	if limits := counter.Limits(program); limits != nil {
 		s.Add(Model, "limited to %s", strings.Join(limits, ", "))

@@ -53,7 +53,7 @@ func Of(r Pass) Scope {
 	var s Scope
 	spec := roles.Abbreviate(r.Program, r.Spec)
 	s.model(r.Program, r.Nodes, &spec, r.Outcomes)
-	s.Add(Faults, "%s", spec.DescribeOn(r.Nodes))
+	s.Add(Faults, "%s", roles.RangesIn(spec.DescribeOn(r.Nodes), spec))
 	if isPartlyProved(r.Choice) {
 		s.Add(Exclusion, "longer runs, except as proved below")
 	} else {
