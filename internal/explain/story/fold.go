@@ -81,7 +81,7 @@ func (f *folder) addLines(m *Moment, handlers []*Moment) {
 		i := slices.IndexFunc(lines, func(l *Line) bool {
 			return slices.EqualFunc(l.Again, again, func(a, b *Moment) bool { return a.Time == b.Time })
 		})
-		_, varies := f.regular(append([]*Moment{h}, again...)...)
+		_, varies := f.counts(append([]*Moment{h}, again...)...)
 		if turns := f.turns[m]; again == nil && turns != nil {
 			_, varies = f.regular(m, turns[0])
 		}
@@ -102,13 +102,28 @@ func (f *folder) addLines(m *Moment, handlers []*Moment) {
 // regular reports whether some moments have the same shape, and each number changes by a constant from
 // one to the next. It also reports whether any number changes.
 func (f *folder) regular(moments ...*Moment) (regular, varies bool) {
+	return f.regularIn(len(f.patterns[moments[0]].numbers), moments)
+}
+
+// counts is like regular, but ignores the numbers of the state that the moments only read. That state has its own
+// lines, and a slow counter in it would cut the series of a fast one into many pieces.
+func (f *folder) counts(moments ...*Moment) (regular, varies bool) {
+	if regular, varies = f.regular(moments...); regular {
+		return regular, varies
+	}
+	regular, varies = f.regularIn(f.patterns[moments[0]].own, moments)
+	return regular && varies, varies
+}
+
+// regularIn is regular for the first numbers of some moments.
+func (f *folder) regularIn(numbers int, moments []*Moment) (regular, varies bool) {
 	first := f.patterns[moments[0]]
 	for i, m := range moments {
 		p := f.patterns[m]
 		if p.shape != first.shape {
 			return false, false
 		}
-		for k, n := range p.numbers {
+		for k, n := range p.numbers[:numbers] {
 			if i > 1 && n-first.numbers[k] != i*(f.patterns[moments[1]].numbers[k]-first.numbers[k]) {
 				return false, false
 			}
@@ -215,7 +230,7 @@ func (f *folder) continues(series []*Moment, m *Moment) bool {
 		return true
 	}
 	previous := series[len(series)-2:]
-	regular, _ := f.regular(previous[0], previous[1], m)
+	regular, _ := f.counts(previous[0], previous[1], m)
 	return regular && m.Time-previous[1].Time == previous[1].Time-previous[0].Time
 }
 

@@ -16,7 +16,9 @@ import (
 type pattern struct {
 	shape   string
 	numbers []int
-	faulty  bool // it has a fault or an input
+	// own is how many of the numbers are those of the steps and receipts. The others are of the state that they read.
+	own    int
+	faulty bool // it has a fault or an input
 	// disturbed means that it has a fault. Faults stop, so unlike inputs they are no part of a loop.
 	disturbed bool
 }
@@ -41,11 +43,12 @@ func (b *builder) patternOf(m *Moment) pattern {
 	for _, s := range m.Steps {
 		w.step(s)
 	}
+	own := len(w.numbers)
 	for _, read := range b.story.Background(m) {
 		w.words("reads", read.Holds)
 		w.tuples(read.Fact)
 	}
-	p := pattern{shape: w.shape.String(), numbers: w.numbers}
+	p := pattern{shape: w.shape.String(), numbers: w.numbers, own: own}
 	for _, s := range m.Steps {
 		for _, f := range s.Faults {
 			p.faulty = true
