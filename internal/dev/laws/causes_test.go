@@ -34,8 +34,9 @@ func TestUnlinkedWaitsAreRejected(t *testing.T) {
 
 // In 5093, the conflict has a view of round 1. In 5987, it has a message of a crashed node to itself.
 // In 6050, equal ignored messages would derive different tuples. In 628, a view is derived again.
+// In 843, a message that triggers nothing displaces another from an aggregate.
 func TestCausesOfPastFailures(t *testing.T) {
-	for _, seed := range []uint64{628, 5093, 5987, 6050} {
+	for _, seed := range []uint64{628, 843, 5093, 5987, 6050} {
 		for _, v := range Causes().trySeed(t.Context(), seed).violations {
 			t.Errorf("seed %d: %s: %s", seed, v.kind, v.detail)
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"molly"
+	"molly/failure"
 	"molly/internal/dev/causes"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
@@ -130,11 +131,20 @@ func (t *trial) rerunDecision(p pair, sc molly.Scenario, told *story.Story) []ca
 	if node == "" || hasHistory || choosesOrAggregates {
 		return nil
 	}
+	// A pause can hold the messages of an earlier step until this round, so that both steps send at once.
+	first := d.Time
+	for _, pause := range sc.Of(failure.Pause) {
+		if pause.Node == d.Node && pause.Unsent && pause.Until == d.Time {
+			first = pause.Time
+		}
+	}
 	now := fmt.Sprintf("now(%s, Round)", node)
 	hybrid := t.runWith(p.index, sc,
 		bug.with(fmt.Sprintf("%s != %q", node, d.Node)),
-		bug.with(now, fmt.Sprint("Round != ", d.Time)),
-		fix.with(now, fmt.Sprint("Round == ", d.Time), fmt.Sprintf("%s == %q", node, d.Node)))
+		bug.with(now, fmt.Sprint("Round < ", first)),
+		bug.with(now, fmt.Sprint("Round > ", d.Time)),
+		fix.with(now, fmt.Sprint("Round >= ", first), fmt.Sprint("Round <= ", d.Time),
+			fmt.Sprintf("%s == %q", node, d.Node)))
 	if hybrid == nil {
 		return nil
 	}

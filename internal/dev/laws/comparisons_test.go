@@ -13,6 +13,17 @@ func TestLawComparisons(t *testing.T) {
 	testTiered(t, Comparisons(), mutant{later, "step does not decide"})
 }
 
+// In 486, only one run derives a tuple of round 1 from an input. In 855, a pause joins the messages of two
+// steps. In 963, the changed rule is that of post.
+func TestComparisonsOfPastFailures(t *testing.T) {
+	tier.Slow(t, "runs many versions of each program")
+	for _, seed := range []uint64{486, 855, 963} {
+		for _, v := range Comparisons().trySeed(t.Context(), seed).violations {
+			t.Errorf("seed %d: %s: %s", seed, v.kind, v.detail)
+		}
+	}
+}
+
 // In these protocols, the changed rule is often several messages away from the violation.
 func TestLawComparisonsForRequests(t *testing.T) {
 	tier.Slow(t, "runs many versions of each program")

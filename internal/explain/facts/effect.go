@@ -104,6 +104,9 @@ func (h *History) competes(b Binding) bool {
 // It errs toward true, because "ignores" must never be printed for a message that has an effect.
 func (h *History) HasEffect(f eval.FactID, seen map[eval.FactID]bool) bool {
 	seen[f] = true
+	if d := h.Derive(f); d != nil && len(d.Winners)+len(d.Losers) > 1 {
+		return true // without one of its rows, the aggregate may have a value that does have an effect
+	}
 	relation := h.Run.Relation(f)
 	for i := range h.Program.Rules {
 		rule := &h.Program.Rules[i]

@@ -32,6 +32,7 @@ type Decision struct {
 	Fixed *Story
 
 	violating *Story
+	runs      *comparison
 }
 
 // Decide finds the deciding step, given the run of the same scenario on a fixed program, without
@@ -73,12 +74,16 @@ func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.
 		end = links[len(links)-2] // the receiver decides, not the sender
 	}
 	ending := builders[end.Side]
-	if end.Binding.Rule == nil || ending.Location(end.Binding) == "" ||
-		(ending.ofInvariant(end.Fact) && ending.Observer[end.Binding.Rule.Head.Relation]) {
+	if end.Binding.Rule == nil || ending.Location(end.Binding) == "" {
+		return nil
+	}
+	head := end.Binding.Rule.Head.Relation
+	isGoal := head == ending.Program.Post || head == ending.Program.Sometimes()
+	if ending.Observer[head] && (isGoal || ending.ofInvariant(end.Fact)) {
 		return nil
 	}
 	d := &Decision{Node: ending.Location(end.Binding), Time: end.Binding.Time,
-		Fixed: builders[otherRun].story, violating: s}
+		Fixed: builders[otherRun].story, violating: s, runs: c}
 	own, side := c.stepOnTrail(builders, d, append(start.Links(), end))
 	if own == nil && !c.removesOnTrail(builders, d, start.Links()) {
 		// The rule only confirms a tuple that the other run lacked already.
@@ -362,4 +367,21 @@ func (s *Story) Align() {
 		}
 	}
 	fixed.Apply(e)
+	s.Decision.omitSharedStart()
+}
+
+// omitSharedStart omits a tuple from one run if the other omits it as part of its first state. The same tuple
+// can follow from an input in one run, and from facts alone in the other.
+func (d *Decision) omitSharedStart() {
+	builders := [2]*builder{d.violating.builder, d.Fixed.builder}
+	for side, b := range builders {
+		for _, step := range b.story.All() {
+			if step.Kind != Gain || step.Tuple.Time != 1 {
+				continue
+			}
+			if twin := d.runs.twin(builders, side, step); twin != nil && twin.isStart() {
+				b.story.look(step).Omitted = true
+			}
+		}
+	}
 }
