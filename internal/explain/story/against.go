@@ -100,7 +100,8 @@ func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.
 		}
 	}
 	if own == nil && only[ownRun] == nil && only[otherRun] == nil {
-		if own, side = ending.derivation(end.Fact), end.Side; own == nil {
+		own, side = ending.derivation(end.Fact), end.Side
+		if own == nil {
 			return nil
 		}
 	}

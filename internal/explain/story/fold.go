@@ -108,7 +108,8 @@ func (f *folder) regular(moments ...*Moment) (regular, varies bool) {
 // counts is like regular, but ignores the numbers of the state that the moments only read. That state has its own
 // lines, and a slow counter in it would cut the series of a fast one into many pieces.
 func (f *folder) counts(moments ...*Moment) (regular, varies bool) {
-	if regular, varies = f.regular(moments...); regular {
+	regular, varies = f.regular(moments...)
+	if regular {
 		return regular, varies
 	}
 	regular, varies = f.regularIn(f.patterns[moments[0]].own, moments)
