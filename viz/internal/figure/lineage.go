@@ -210,15 +210,19 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 	return row{Block: c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(c.words.IsMarked(s))), fill: fill}
 }
 
-// rowLabel returns the redundancy of a message for the first row of its group. The other rows repeat the
-// quorum, so that a reader sees which messages it counts.
+// rowLabel returns the redundancy of a message for the first row of its group. If the goal needs only some of the
+// group, the other rows repeat the quorum, because a message without a label looks indispensable. They do not
+// repeat "all 3", which would read as six messages.
 func (c *canvas) rowLabel(s *story.Step) string {
 	r, label := s.Message().Redundancy, c.redundancyOf(s)
-	if label != "" && c.labelled[r] {
+	switch {
+	case label == "" || !c.labelled[r]:
+		c.labelled[r] = true
+		return label
+	case r.Needed < len(r.Group):
 		return c.words.Quorum(s)
 	}
-	c.labelled[r] = true
-	return label
+	return ""
 }
 
 // annotate adds the redundancy of a message to its row or, if it does not fit, below it.

@@ -28,6 +28,13 @@ func drawnOutcome(t *testing.T, spec, goal string, eot int, define ...string) ca
 	return outcome
 }
 
+func TestGroupThatIsNeededWholeHasOneLabel(t *testing.T) {
+	text := visibleText(figure.Figure{Scene: drawnOutcome(t, "unanimous", `passed("c")`, 5).Lineage})
+	if strings.Count(text, "vote → c") != 2 || strings.Count(text, "all 3") != 1 {
+		t.Errorf("want two boxes of votes, and one label:\n%s", text)
+	}
+}
+
 // A lineage shows why its goal tolerates faults, and marks what it leaves out.
 func TestLineagesShowRedundancy(t *testing.T) {
 	cases := []struct {
