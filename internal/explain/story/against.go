@@ -377,7 +377,7 @@ func (d *Decision) omitSharedStart() {
 	builders := [2]*builder{d.violating.builder, d.Fixed.builder}
 	for side, b := range builders {
 		for _, step := range b.story.All() {
-			if step.Kind != Gain || step.Tuple.Time != 1 {
+			if step.Kind != Gain || step.Tuple.Time != 1 || step.isStart() {
 				continue
 			}
 			if twin := d.runs.twin(builders, side, step); twin != nil && twin.isStart() {
