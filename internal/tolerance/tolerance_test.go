@@ -86,7 +86,7 @@ func TestRows(t *testing.T) {
 			"nodes+1":   "not applicable: no rule reads the built-in member",
 		}},
 		{"without a proof the run is lengthened", "// molly: eot=4 eff=4 nodes=a,b\n" + retry + unbounded, map[string]string{
-			"own":       "certified within ⟨20,19,0⟩",
+			"own":       "certified under ⟨20,19,0⟩",
 			"crashes=1": "breaks progress with 1 fault",
 		}},
 		{"eff=0 means no loss", `// molly: eot=4 eff=0 nodes=a,b
