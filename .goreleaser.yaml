@@ -58,6 +58,8 @@ archives:
       - node/sample/lock/lock.go
       - provenance/example_ldfi_test.go
       - verify/certify/testdata/{acl2.lsp,second.py}
+      - verify/prove/internal/proofcheck/doc.go
+      - verify/prove/internal/proofcheck/legacy.go
       - verify/prove/internal/translate/doc.go
       - verify/prove/testdata/corner
       - verify/testdata/failure-cases.md
