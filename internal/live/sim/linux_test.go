@@ -135,8 +135,12 @@ func TestReleasedTraces(t *testing.T) {
 		same := func(a, b live.Event) bool {
 			return a.At == b.At && a.Kind == b.Kind && a.Node == b.Node && a.Text == b.Text
 		}
-		if replayed.Violation == nil || !slices.EqualFunc(stored.Events, replayed.Events, same) {
-			t.Errorf("%s: %d events, and %d other ones in the replay", name, len(stored.Events), len(replayed.Events))
+		// That release did not note the writes that a full disk refuses.
+		events := slices.DeleteFunc(slices.Clone(replayed.Events), func(e live.Event) bool {
+			return e.Kind == live.Note && strings.HasSuffix(e.Text, ": the disk is full")
+		})
+		if replayed.Violation == nil || !slices.EqualFunc(stored.Events, events, same) {
+			t.Errorf("%s: %d events, and %d other ones in the replay", name, len(stored.Events), len(events))
 		}
 		t.Logf("%s: %d inputs, %d events", name, len(stored.Inputs), len(stored.Events))
 	}
