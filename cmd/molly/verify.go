@@ -39,6 +39,8 @@ type verifyFlags struct {
 	against     againstFlag
 	sizes       sizesFlag
 
+	headline string // of a proof, if it has preceded the search for the recovery time
+
 	// These are for watch.
 	preview func(context.Context, *molly.Program, molly.Options) // precedes the search; may be nil
 	found   *report                                              // the result
@@ -98,6 +100,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		how := decide.WithObserver(how, f.observer(t, p))
 		if !f.showsWitnesses(p, t.Output.Format) {
 			how = decide.WithAnyWitnesses(how)
+		}
+		if f.announcesProof(t.Output.Format) {
+			return f.announcingProof(how)(t, p, o)
 		}
 		return f.against.loadAndVerify(f.sources, how)(t, p, o)
 	}
@@ -207,7 +212,7 @@ func (f *verifyFlags) resolve(c *cobra.Command, e *session) error {
 // newReport returns a report that has the options of the search, but no verdict yet.
 func (f *verifyFlags) newReport(e *session, format cli.Format) *report {
 	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
-	r.verbose = f.verbose
+	r.verbose, r.earlierHeadline = f.verbose, f.headline
 	r.against = f.against.program
 	r.looksFurther = f.further.Value || (!f.further.Given && format == cli.Text)
 	if f.options.All && format != cli.SARIF {
@@ -324,7 +329,8 @@ type report struct {
 	certificate  certificate
 	against      *molly.Program // nil without --against
 
-	announced bool // the headline is printed already
+	announced       bool   // the headline is printed already
+	earlierHeadline string // see [verifyFlags.announcingProof]
 }
 
 // code returns the exit code.

@@ -126,14 +126,13 @@ func (r *report) text(ctx context.Context) error {
 // verdictText prints the verdict. Its headline reaches the user before the cause of a counterexample is
 // computed, and before the search beyond the given bounds.
 func (r *report) verdictText(ctx context.Context) error {
-	render := func(why text.Explained) (headline, rest string) {
-		var b summary.Split
-		_ = text.Verdict(&b, r.style, r.Subject(), r.result(), why) // this writer cannot fail
-		return b.Parts()
+	if r.earlierHeadline != "" {
+		headline, _ := r.render(text.Explained{})
+		r.announced = headline == r.earlierHeadline
 	}
 	explains := !r.brief && len(r.verdict.Findings) > 0
 	if (explains || r.mayProveMore()) && r.Output.Format == cli.Text {
-		headline, _ := render(text.Explained{})
+		headline, _ := r.render(text.Explained{})
 		r.Out.WriteString(headline)
 		r.announced = true
 		if err := r.Flush(); err != nil {
@@ -150,12 +149,19 @@ func (r *report) verdictText(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	headline, rest := render(why)
+	headline, rest := r.render(why)
 	if !r.announced {
 		r.Out.WriteString(headline)
 	}
 	r.Out.WriteString(rest)
 	return nil
+}
+
+// render returns the text of the verdict in two parts.
+func (r *report) render(why text.Explained) (headline, rest string) {
+	var b summary.Split
+	_ = text.Verdict(&b, r.style, r.Subject(), r.result(), why) // this writer cannot fail
+	return b.Parts()
 }
 
 // explained explains the first counterexample, if any. If the context ends first, the result says

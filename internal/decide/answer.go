@@ -151,7 +151,7 @@ type Answer struct {
 
 	spent       meter.Work // by Decide
 	graded      evidence
-	recoveryCut bool // see RecoveryUnfinished
+	recoveryCut bool // see RecoveryCut
 	coverage    Coverage
 	onlySampled bool               // see SkippedDeepening
 	obstacles   obstacle.Set       // to a proof; NoProof and NoSteps word two of them

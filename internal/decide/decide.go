@@ -107,10 +107,11 @@ func (c *conclusion) answer(effort int) *Answer {
 	case known.proof == nil:
 		a.Safe, a.Lasts = known.safe, known.lasts
 	case lacksRecovery(known.proof):
-		a.Eventual, a.recoveryCut = known.proof, c.turns.prover.recoveryCut
+		a.Eventual = known.proof
 	default:
 		a.Proof = known.proof
 	}
+	a.recoveryCut = known.proof != nil && c.turns.prover.recoveryCut
 	if c.starved() {
 		a.SuggestedEffort = min(5*effort, MaxEffort)
 	}

@@ -22,7 +22,7 @@ type prover struct {
 
 	cut         bool               // the end of the effort has stopped it
 	prospect    portfolio.Prospect // until then
-	recoveryCut bool               // see [RecoveryUnfinished]
+	recoveryCut bool               // see [RecoveryCut]
 }
 
 // WithSmaller returns the options with a proof of the same spec in which one role has fewer nodes. It may be nil.
@@ -48,7 +48,7 @@ func (s *prover) run(ctx context.Context) {
 	whole, _ := s.known.attemptProof(ctx, p.Program, SeededBy(o, s.smaller)) // it records a fatal error
 	r := whole
 	s.cut, s.prospect = errors.Is(context.Cause(ctx), meter.ErrExhausted), portfolio.Of(ctx).Prospect
-	s.recoveryCut = lacksRecovery(r) && s.cut
+	s.recoveryCut = r.Verdict == prove.Proved && s.cut
 	if r.Verdict == prove.Proved && p.settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
 		if strict, _ := s.known.attemptProof(ctx, p.safety(), prove.Options{}); strict.Verdict != prove.Proved {

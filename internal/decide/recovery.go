@@ -17,7 +17,7 @@ type RecoverySearch int
 
 // The values of [Options.Recovery].
 const (
-	FullRecovery  RecoverySearch = iota // the rest of the effort; for a command that has JSON output
+	FullRecovery  RecoverySearch = iota // the rest of the effort
 	BriefRecovery                       // a sixteenth of the effort
 	SkipRecovery                        // for a caller that ignores the recovery time
 )
@@ -54,6 +54,9 @@ func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Optio
 	minimizeWitnesses(ctx, p, r, work)
 	return r, err
 }
+
+// RecoveryCut reports whether the effort has ended the search of a proof for its least recovery time.
+func RecoveryCut(a *Answer) bool { return a != nil && a.recoveryCut }
 
 // RecoveryUnfinished reports whether a proof lacks its recovery time only because the effort has ended that search.
 func RecoveryUnfinished(a *Answer) bool { return a.Eventual != nil && a.recoveryCut }
