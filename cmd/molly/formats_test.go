@@ -45,16 +45,6 @@ func TestJSONDoesNotChangeTheWorkOfASearch(t *testing.T) {
 	}
 }
 
-// writes records each write separately.
-type writes []string
-
-func (w *writes) Write(text []byte) (int, error) {
-	if len(text) > 0 {
-		*w = append(*w, string(text))
-	}
-	return len(text), nil
-}
-
 // At both efforts the brief search misses the recovery time. The whole search finds it only at the second.
 func TestProofPrecedesTheSearchForItsRecoveryTime(t *testing.T) {
 	const headline = "proved: testdata/formats/slow_recovery.ded is safe in every run, and "
@@ -63,7 +53,7 @@ func TestProofPrecedesTheSearchForItsRecoveryTime(t *testing.T) {
 		if effort > 1 && !tier.Enabled() {
 			continue
 		}
-		var stdout writes
+		var stdout chunks
 		command := words("verify testdata/formats/slow_recovery.ded --look-further=no --effort " + strconv.Itoa(effort))
 		code := run(command, nil, &stdout, io.Discard)
 		if code != exitOK || len(stdout) < 2 || stdout[0] != eventually || !strings.HasPrefix(stdout[1], continuation) {
