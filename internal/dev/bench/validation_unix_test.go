@@ -22,7 +22,8 @@ func BenchmarkValidation(b *testing.B) {
 		{"tolerance/redun", "tolerance delivery/redun"},
 	} {
 		b.Run(problem.name, func(b *testing.B) {
-			args := strings.Fields(problem.command)
+			// In text, that release searches less for warnings and recovery times.
+			args := append(strings.Fields(problem.command), "--json")
 			for b.Loop() {
 				if out := reportUsage(b, "molly", append([]string{t.molly}, args...)); !strings.Contains(out, "proved") {
 					b.Errorf("there is no proof:\n%s", out)
