@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"encoding/json"
-	"io"
 	"math"
 	"regexp"
 	"slices"
@@ -42,23 +41,6 @@ func TestJSONDoesNotChangeTheWorkOfASearch(t *testing.T) {
 				t.Errorf("the searches differ:\ntext: %v\nJSON: %v", inText, inJSON)
 			}
 		})
-	}
-}
-
-// At both efforts the brief search misses the recovery time. The whole search finds it only at the second.
-func TestProofPrecedesTheSearchForItsRecoveryTime(t *testing.T) {
-	const headline = "proved: testdata/formats/slow_recovery.ded is safe in every run, and "
-	const eventually = headline + "eventually recovers after faults stop\n"
-	for effort, continuation := range map[int]string{1: "\nModel ", 2: headline + "recovers within 10 rounds"} {
-		if effort > 1 && !tier.Enabled() {
-			continue
-		}
-		var stdout chunks
-		command := words("verify testdata/formats/slow_recovery.ded --look-further=no --effort " + strconv.Itoa(effort))
-		code := run(command, nil, &stdout, io.Discard)
-		if code != exitOK || len(stdout) < 2 || stdout[0] != eventually || !strings.HasPrefix(stdout[1], continuation) {
-			t.Errorf("effort %d: exit code %d after the writes %q", effort, code, stdout)
-		}
 	}
 }
 

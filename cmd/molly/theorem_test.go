@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"io"
 	"os"
 	"sync/atomic"
 	"testing"
@@ -46,9 +47,14 @@ func runWithin(in theorem.Invocation) (code int, timedOut bool) {
 			cancel(context.DeadlineExceeded)
 		}
 	})
-	t := newTool(process.New("molly", in.Stdin, in.Stdout, in.Stderr))
-	t.args = in.Args
-	execute := func(context.Context) int { return t.Execute(t.rootCommand(), t.args, classify) }
-	code = t.Supervise(ctx, execute, t.Abandon)
+	code = runUnder(ctx, in.Args, in.Stdin, in.Stdout, in.Stderr)
 	return code, ctx.Err() != nil
+}
+
+// runUnder is [run] with a context instead of the signals of the process.
+func runUnder(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+	t := newTool(process.New("molly", stdin, stdout, stderr))
+	t.args = args
+	execute := func(context.Context) int { return t.Execute(t.rootCommand(), t.args, classify) }
+	return t.Supervise(ctx, execute, t.Abandon)
 }

@@ -17,15 +17,15 @@ func (f *verifyFlags) announcesProof(format cli.Format) bool {
 	return format == cli.Text && !isWatch && !f.verbose && !f.strict && !f.options.All
 }
 
-// announcingProof is a search that first waits only briefly for the recovery time. If that does not suffice, it
-// prints the headline of the proof, and then searches in full. A proof is validated only when its search ends, so the
-// second search cannot continue the first.
+// announcingProof is a search that, after a quick proof, waits only briefly for the recovery time. If that does not
+// suffice, it prints the headline of the proof, and then searches in full. A proof is validated only when its search
+// ends, so the second search cannot continue the first.
 func (f *verifyFlags) announcingProof(how molly.ChooseOptions) chooser {
 	return func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-		brief := how
-		brief.Recovery = decide.BriefRecovery
-		proved, err := f.against.loadAndVerify(f.sources, brief)(t, p, o)
-		if err != nil || t.Context().Err() != nil || !decide.RecoveryCut(proved.Choice) {
+		trial := how
+		trial.Recovery = decide.TrialRecovery
+		proved, err := f.against.loadAndVerify(f.sources, trial)(t, p, o)
+		if err != nil || t.Context().Err() != nil || !decide.NeedsFullRecovery(proved.Choice) {
 			return proved, err
 		}
 		f.headline, _ = interimReport(t, p, proved.Choice, f.options).render(text.Explained{})

@@ -151,7 +151,8 @@ type Answer struct {
 
 	spent       meter.Work // by Decide
 	graded      evidence
-	recoveryCut bool // see RecoveryCut
+	recovery    RecoverySearch // the one that a proof got
+	recoveryCut bool           // the effort has ended it
 	coverage    Coverage
 	onlySampled bool               // see SkippedDeepening
 	obstacles   obstacle.Set       // to a proof; NoProof and NoSteps word two of them

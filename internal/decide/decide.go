@@ -111,6 +111,7 @@ func (c *conclusion) answer(effort int) *Answer {
 	default:
 		a.Proof = known.proof
 	}
+	a.recovery = c.turns.prover.recovery
 	a.recoveryCut = known.proof != nil && c.turns.prover.recoveryCut
 	if c.starved() {
 		a.SuggestedEffort = min(5*effort, MaxEffort)

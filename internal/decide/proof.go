@@ -17,12 +17,12 @@ type prover struct {
 	problem  *setup
 	known    *findings
 	recovery RecoverySearch
-	smaller  *prove.Result        // see [WithSmaller]
-	recovers func(RecoverySearch) // is called once the proof lacks only its recovery time
+	smaller  *prove.Result // see [WithSmaller]
+	recovers func()        // is called once the proof lacks only its recovery time
 
 	cut         bool               // the end of the effort has stopped it
 	prospect    portfolio.Prospect // until then
-	recoveryCut bool               // see [RecoveryCut]
+	recoveryCut bool               // it had a proof by then, and lacked only the least recovery time
 }
 
 // WithSmaller returns the options with a proof of the same spec in which one role has fewer nodes. It may be nil.
@@ -75,10 +75,7 @@ func (s *prover) observe(step prove.Progress) {
 	recovered := s.known.recovers
 	s.known.noteProgress(step)
 	if step.Proved && !recovered {
-		if !s.problem.OpenEFF && s.problem.Program.Claims() != nil {
-			s.recovery = FullRecovery // a bounded search may have to witness a claim within the given bound
-		}
-		s.recovers(s.recovery)
+		s.recovers()
 	}
 }
 

@@ -20,12 +20,16 @@ const (
 	FullRecovery  RecoverySearch = iota // the rest of the effort
 	BriefRecovery                       // a sixteenth of the effort
 	SkipRecovery                        // for a caller that ignores the recovery time
+	// TrialRecovery is for a caller that then repeats the search with FullRecovery; see [NeedsFullRecovery]. It is
+	// BriefRecovery after a quick proof. After a slower one it is FullRecovery, because two searches would exceed
+	// the budget of one.
+	TrialRecovery
 )
 
 // work returns the most that the search gets of an effort.
 func (r RecoverySearch) work(effort meter.Work) meter.Work {
 	switch r {
-	case BriefRecovery:
+	case BriefRecovery, TrialRecovery:
 		return effort / briefPart
 	case SkipRecovery:
 		return 0
@@ -55,8 +59,11 @@ func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Optio
 	return r, err
 }
 
-// RecoveryCut reports whether the effort has ended the search of a proof for its least recovery time.
-func RecoveryCut(a *Answer) bool { return a != nil && a.recoveryCut }
+// NeedsFullRecovery reports whether the search of a proof for its least recovery time has ended earlier than it
+// would with [FullRecovery].
+func NeedsFullRecovery(a *Answer) bool {
+	return a != nil && a.recoveryCut && a.recovery != FullRecovery
+}
 
 // RecoveryUnfinished reports whether a proof lacks its recovery time only because the effort has ended that search.
 func RecoveryUnfinished(a *Answer) bool { return a.Eventual != nil && a.recoveryCut }

@@ -144,8 +144,14 @@ func (s *scheduler) forecast(share func() meter.Work) func() forecast {
 }
 
 // limitToRecovery is called once a proof lacks only its recovery time.
-func (s *scheduler) limitToRecovery(recovery RecoverySearch) {
-	s.budget.turns.Lower(recovery.work(s.budget.effort))
+func (s *scheduler) limitToRecovery() {
+	// A bounded search may have to witness a claim within the given bound.
+	needsWitness := !s.problem.OpenEFF && s.problem.Program.Claims() != nil
+	unrepeatable := s.prover.recovery == TrialRecovery && s.budget.spent > s.budget.effort/briefPart
+	if needsWitness || unrepeatable {
+		s.prover.recovery = FullRecovery
+	}
+	s.budget.turns.Lower(s.prover.recovery.work(s.budget.effort))
 	s.status.announce(SearchingRecovery)
 }
 
