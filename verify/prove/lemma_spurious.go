@@ -28,21 +28,21 @@ const shownMessages = 6
 
 // describeViolation names the invariant that a lead violates, and the messages that its nodes receive.
 func (x *induction) describeViolation(ctx context.Context, l *lead.Lead) *obstacle.Obstacle {
-	violation := obstacle.RunFails.New()
+	violation, holds := obstacle.RunFails.New(), l.LastRound(ctx)
 	for _, f := range slices.Backward(x.sampler.System.Tuples(x.Source.Never)) {
 		for _, q := range x.Source.Invariants() {
-			if q.Relation == f.Relation && q.Has(f.Args) && l.Holds(ctx, f.Lit) {
+			if q.Relation == f.Relation && q.Has(f.Args) && holds(f.Lit) {
 				violation = obstacle.InvariantFails.Named(q.Name)
 			}
 		}
 	}
 	for _, e := range x.sampler.System.PartErrors {
-		if obstacle.RunFails.Has(violation) && l.Holds(ctx, e.Lit) {
+		if obstacle.RunFails.Has(violation) && holds(e.Lit) {
 			return x.describePartError(e)
 		}
 	}
 	if times := x.abstract.Times; times != nil && obstacle.RunFails.Has(violation) {
-		isVague := func(f eval.Conditional) bool { return l.Holds(ctx, f.Lit) }
+		isVague := func(f eval.Conditional) bool { return holds(f.Lit) }
 		if slices.ContainsFunc(x.sampler.System.Tuples(times.Vague), isVague) {
 			violation = obstacle.VagueTime.New()
 		}

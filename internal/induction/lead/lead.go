@@ -57,10 +57,17 @@ func New(ctx context.Context, system *sentset.System, path []sample.State, targe
 	return &Lead{r, m.best}, nil
 }
 
-// Holds reports whether a condition holds in the last round of the lead.
-func (l *Lead) Holds(ctx context.Context, condition circuit.Lit) bool {
-	l.replayer.replay(ctx, l.run, func(move, sample.Bits, sample.Bits) {}) // it leaves that round's values
-	return l.replayer.holds(condition)
+// LastRound returns a test of whether a condition holds in the last round of the lead. All tests share one
+// replay, because a system can have thousands of conditions to test.
+func (l *Lead) LastRound(ctx context.Context) (holds func(circuit.Lit) bool) {
+	l.retrace(ctx, func(move, sample.Bits, sample.Bits) {}) // it leaves that round's values
+	last := &replayer{system: l.replayer.system, values: slices.Clone(l.replayer.values)}
+	return last.holds
+}
+
+// retrace replays the lead. It ignores the end of the context, which would drop moves and thus describe another run.
+func (l *Lead) retrace(ctx context.Context, visit func(m move, state, result sample.Bits)) {
+	l.replayer.replay(context.WithoutCancel(ctx), l.run, visit)
 }
 
 // NeedsTimeout reports whether a free timer with after expires in the lead, which may be too early.
@@ -73,7 +80,7 @@ func (l *Lead) NeedsTimeout() bool {
 // Receipts lists the messages that the nodes receive, in order, as tuples of the kind Sent.
 func (l *Lead) Receipts(ctx context.Context) (list []sentset.Tuple) {
 	r := l.replayer
-	r.replay(ctx, l.run, func(m move, state, _ sample.Bits) {
+	l.retrace(ctx, func(m move, state, _ sample.Bits) {
 		r.assign(state, m.inputs)
 		for _, message := range r.system.Messages {
 			if (m.node == message.To || m.node == sentset.Everyone) && r.holds(message.Arrives) {

@@ -159,6 +159,26 @@ func TestMovesOfDifferentNodes(t *testing.T) {
 	}
 }
 
+// A system with parts has thousands of errors to test, and a replay for each would exceed any effort.
+func TestConditionsOfTheLastRoundShareOneReplay(t *testing.T) {
+	p := load(t, "", gap, sentset.EverSent)
+	l := must(p.lead(t.Context()))
+	var work meter.Work
+	ctx, cancel := context.WithCancel(meter.Counting(t.Context(), &work))
+	cancel()
+	holds := l.LastRound(ctx)
+	if receipts := l.Receipts(ctx); len(receipts) != 1 {
+		t.Errorf("the lead has the receipts %v, want only the second message", receipts)
+	}
+	replayed, violated := work, p.system.Circuit.Or(p.system.Violations...)
+	if !holds(violated) || holds(violated.Not()) {
+		t.Error("the last round lacks the violation")
+	}
+	if work != replayed {
+		t.Errorf("the tests take the work %d", work-replayed)
+	}
+}
+
 func TestErrorsReplay(t *testing.T) {
 	const safe = twoMessages + `never("unsent") :- got(_, 3);`
 	for name, rules := range map[string]string{
