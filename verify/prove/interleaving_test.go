@@ -214,6 +214,25 @@ func TestStepsOutlastAGrowingCounter(t *testing.T) {
 	}
 }
 
+// The circuit gives up on the counter, but the search for safety has seen all its values.
+func TestStepsFinishALongButFiniteCount(t *testing.T) {
+	tier.Slow(t, "hundreds of values")
+	p := parse(t, `// molly: crashes=0 nodes=c,s async=yes
+		queue block, ack;
+		persistent next(C, I) key(C) default 0, have(S, I) key(S) default 0;
+		sending("c") :- next("c", I), I < 400;
+		block("s", I)@async :- next("c", I), I < 400;
+		have(S, I + 1)@next :- block(S, I), have(S, I);
+		ack("c", I)@async :- have("s", I);
+		next(C, J)@next :- ack(C, J), next(C, I), J > I;
+		transient sending;`)
+	o := optionsOfDirective(t, p)
+	o.Eventually = true
+	if r, err := Prove(t.Context(), p.Datalog(), o); err != nil || r.Verdict != Proved {
+		t.Errorf("Prove = %+v, %v; want a proof of progress", r, err)
+	}
+}
+
 func TestSafetyIsProvedWithoutProgress(t *testing.T) {
 	// A crash can lose a message, so only the circuit finds the recovery time.
 	p := parse(t, strings.Replace(anySpeed, "crashes=0", "crashes=1 crashable=b", 1)+`
