@@ -54,6 +54,31 @@ func TestTextsNeedEachCondition(t *testing.T) {
 	}
 }
 
+// A reader can stop at the early headline, so the last one must be a proof too.
+func TestEarlyHeadlineMustStand(t *testing.T) {
+	const early = "proved: it eventually recovers\n"
+	for _, c := range []struct {
+		verdict, last string
+		withdrawn     bool
+	}{
+		{"proved", "proved: it eventually recovers", false},
+		{"unknown", "unknown: the search is incomplete", true},
+		{"unknown", "proved: it eventually recovers", true},
+		{"proved", "unknown: the search is incomplete", true},
+	} {
+		x := pretend(t, "", fmt.Sprintf(`{SPEC,"verdict":%q,"eventually":true}`, c.verdict))
+		r, err := x.decodeReport("prove", []byte(x.invoke("", 0, "prove").stdout), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		x.readReport("text", "prove", readText(early+c.last), r)
+		got := strings.Join(x.failures, "\n")
+		if strings.Contains(got, "withdraws its early headline") != c.withdrawn || (got != "") != c.withdrawn {
+			t.Errorf("with the verdict %s, %q has the failures %q", c.verdict, c.last, got)
+		}
+	}
+}
+
 // The cap of one scope must not stand in for that of another.
 func TestParagraphsOfARowAreSeparate(t *testing.T) {
 	got := readHTML("<dt>Proved</dt><dd><p>safety</p><p>recovery</p></dd>\n").about("Proved").String()
