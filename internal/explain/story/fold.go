@@ -84,6 +84,7 @@ func (f *folder) addLines(m *Moment, handlers []*Moment) {
 		_, varies := f.counts(append([]*Moment{h}, again...)...)
 		if turns := f.turns[m]; again == nil && turns != nil {
 			_, varies = f.regular(m, turns[0])
+			varies = varies && !f.recursInEach(h, turns)
 		}
 		if i < 0 {
 			lines = append(lines, &Line{Moment: h, Again: again, Turns: f.turns[m], Varies: varies})
@@ -97,6 +98,23 @@ func (f *folder) addLines(m *Moment, handlers []*Moment) {
 	}
 	slices.SortStableFunc(lines, func(a, b *Line) int { return len(a.Again) - len(b.Again) })
 	f.story.Lines = append(f.story.Lines, lines...)
+}
+
+// recursInEach reports whether each complete turn has a handler with the same numbers. A timer can do so
+// although the heartbeat of the same moment counts up.
+func (f *folder) recursInEach(handler *Moment, turns []*Moment) bool {
+	own := f.patterns[handler]
+	isEqual := func(other *Moment) bool {
+		p := f.builder.patternOf(other)
+		return p.shape == own.shape && slices.Equal(p.numbers, own.numbers)
+	}
+	for _, later := range turns {
+		isComplete := later.Time < f.story.Violated.Time
+		if isComplete && !slices.ContainsFunc(f.builder.handlersOf(later), isEqual) {
+			return false
+		}
+	}
+	return true
 }
 
 // regular reports whether some moments have the same shape, and each number changes by a constant from
