@@ -31,7 +31,7 @@ func TestCodesAgreeWithTheManual(t *testing.T) {
 	for _, c := range dedalus.Codes() {
 		warning := parts[c.Name] == "Warnings" || (parts[c.Name] == "Command diagnostics" && c.Name != "32-bits")
 		// Mismatched types of pre and post are only a warning.
-		if (c.Severity == dedalus.Warning) != warning || c.Warns != (warning || c.Name == "invariant") || parts[c.Name] == "" {
+		if (c.Severity == dedalus.Warning) != warning || c.Warns() != (warning || c.Name == "invariant") || parts[c.Name] == "" {
 			t.Errorf("%+v is listed under %q", c, parts[c.Name])
 		}
 	}

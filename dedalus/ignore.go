@@ -128,14 +128,14 @@ func (ig Ignore) problem(verb string) (problem, hint, near string) {
 	case !known:
 		var names []string
 		for _, c := range allCodes {
-			if c.Warns && c.Name != unusedIgnore {
+			if c.Warns() && c.Name != unusedIgnore {
 				names = append(names, c.Name)
 			}
 		}
 		near = nearest.Word(ig.Code, names)
 		hint = cmp.Or(ast.DidYouMean(near), "the code appears in brackets after each warning")
 		return fmt.Sprintf("unknown diagnostic code %s", syntax.Brief(ig.Code)), hint, near
-	case !code.Warns:
+	case !code.Warns():
 		return fmt.Sprintf("%s is an error, which cannot be ignored", ig.Code), "fix the error instead", ""
 	case ig.Code == unusedIgnore:
 		return unusedIgnore + " cannot be ignored", "remove the unused comment", ""

@@ -67,7 +67,7 @@ func TestCodes(t *testing.T) {
 		if got, found := dedalus.CodeNamed(c.Name); !found || got != c {
 			t.Errorf("%s is not found", c.Name)
 		}
-		if (c.Severity == dedalus.Warning && !c.Warns) || c.Summary == "" {
+		if (c.Severity == dedalus.Warning && !c.Warns()) || c.Summary == "" {
 			t.Errorf("%+v", c)
 		}
 	}
