@@ -12,6 +12,7 @@ import (
 	"molly/export/souffle"
 	"molly/export/text"
 	"molly/internal/decide"
+	"molly/internal/doubt"
 	"molly/internal/explain/focus"
 	"molly/internal/spec/edition"
 	"molly/provenance"
@@ -24,22 +25,23 @@ import (
 )
 
 // Verify searches for counterexamples. It uses the options Strategy, All, Group, Width,
-// IgnoreNegation, Seed, MaxExecutions, DeferWarnings, Effort and Progress. The zero Search checks all
+// IgnoreNegation, Seed, MaxExecutions, Effort and Progress. The zero Search checks all
 // executions with one SAT query. If a timeout or a size limit ends the strategy Auto, random runs may still
 // find a counterexample. After [Program.Choose] has chosen the bounds, only All needs another search.
+//
+// A certified verdict is a pass only if its Grade says so: a doubt, or chosen bounds without a proof, make it
+// inconclusive.
 //
 // A *verify.ProgramError or *verify.InternalError comes without a verdict. If a resource limit ends
 // the search, or the error is verify.ErrNegationIgnored, the verdict is partial.
 func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	v, err := q.verdict(ctx, o)
-	if err == nil && !o.DeferWarnings {
-		v.Warnings = append(v.Warnings, q.PassWarnings(ctx, v, o)...)
+	if v == nil {
+		return nil, err
 	}
-	if v != nil && len(v.Findings) > 0 {
+	q.check(ctx, v, o)
+	if len(v.Findings) > 0 {
 		v.Warnings = append(v.Warnings, q.ScenarioWarnings(ctx, v.Findings[0].Scenario)...)
-	}
-	if v != nil {
-		v.CheckSource(q.Program.Program)
 	}
 	return v, err
 }
@@ -297,7 +299,7 @@ func (q *Question) Souffle(ctx context.Context, sc Scenario) (string, error) {
 // parameter how, it uses Settle, Caps, MaxValues, SearchLonger, Progress and the bounds for a bounded
 // search, which default to those of the directive. It fails like [Program.Question] and [prove.Prove].
 //
-// To minimize and explain a counterexample, verify a Question under the result's Witness.Spec.
+// A proof is a pass only if its Grade says so. To minimize and explain a counterexample, verify a Question under the result's Witness.Spec.
 func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*prove.Result, error) {
 	o.EOT, o.EFF = new(1), new(0)
 	q, err := p.QuestionContext(ctx, o)
@@ -308,7 +310,11 @@ func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*pro
 	if how.SearchEOT == 0 {
 		how.SearchEOT, how.SearchEFF = p.Settings().Bounds()
 	}
-	return decide.Prove(ctx, p.Datalog(), how)
+	r, err := decide.Prove(ctx, p.Datalog(), how)
+	if err == nil {
+		doubt.CheckProof(ctx, p.Program, r)
+	}
+	return r, err
 }
 
 // Coverage deletes each rule, premise and declaration of the protocol in turn and verifies the
@@ -321,7 +327,11 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 	if decide.IsLarge(ctx, q.Choice) {
 		o.Large = q.chosenVerdict()
 	}
-	return coverage.Analyze(ctx, q.Program.Program, q.options(), o)
+	r, err := coverage.Analyze(ctx, q.Program.Program, q.options(), o)
+	if r != nil {
+		q.check(ctx, r.Verdict, Search{})
+	}
+	return r, err
 }
 
 // Repair searches for small edits of the protocol after which it is certified. It changes no file.
@@ -329,19 +339,26 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result, error) {
 	if decide.IsLarge(ctx, q.Choice) {
 		v := q.chosenVerdict()
-		v.CheckSource(q.Program.Program)
+		q.check(ctx, v, Search{})
 		fails := v.Kind == verify.Counterexample
 		return &repair.Result{Verdict: v, TooLarge: fails, Complete: v.Kind == verify.Certified}, nil
 	}
-	o.OpenEOT = o.OpenEOT || q.choseEOT
-	o.OpenEFF = o.OpenEFF || q.choseEFF
+	if q.open != nil {
+		o.OpenEOT = o.OpenEOT || q.open.OpenEOT
+		o.OpenEFF = o.OpenEFF || q.open.OpenEFF
+	}
 	o.OpenCrashUntil = o.OpenCrashUntil || (q.Choice != nil && q.Choice.Settled)
 	v, err := q.failedSearch(ctx)
 	if v != nil && v.Kind != verify.Counterexample {
 		return &repair.Result{Verdict: v}, err
 	}
 	o.Counterexample = cmp.Or(o.Counterexample, v)
-	return repair.Search(ctx, q.Program.Program, q.options(), o)
+	r, err := repair.Search(ctx, q.Program.Program, q.options(), o)
+	if r != nil {
+		q.check(ctx, r.Verdict, Search{})
+		r.Verdict.Unproved = q.Choice != nil && q.Choice.Verdict.Unproved
+	}
+	return r, err
 }
 
 // failedSearch returns the verdict of [Program.Choose] if that is a counterexample, or if its given bounds are too
@@ -352,9 +369,6 @@ func (q *Question) failedSearch(ctx context.Context) (v *Verdict, err error) {
 		v = q.chosenVerdict()
 	case decide.OnlySampled(q.allRuns()):
 		v, err = decide.Verify(ctx, q.allRuns())
-	}
-	if v != nil {
-		v.CheckSource(q.Program.Program)
 	}
 	return v, err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 
+	"molly/internal/doubt"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/node/trace"
@@ -13,7 +14,8 @@ import (
 // fails with an *eval.RemoteRuleError if a rule spans several nodes.
 func (q *Question) System(order node.Order) (*node.System, error) {
 	return dedalus.System(strings.Join(q.Program.Files, " "), q.Datalog(), q.Nodes, dedalus.Options{
-		Until: q.Spec.EOT, Order: order, MaxFacts: q.MaxFacts, Unchecked: q.Program.Unchecked(),
+		Until: q.Spec.EOT, Order: order, MaxFacts: q.MaxFacts,
+		Unchecked: doubt.OfSteps(q.Source().Program, q.Nodes, q.Spec.EOT).Describe(),
 	})
 }
 

@@ -11,7 +11,6 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/decide"
-	"molly/internal/spec/admissible"
 	"molly/internal/spec/offered"
 	"molly/verify"
 )
@@ -56,7 +55,7 @@ func (p *Program) choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 	if err != nil {
 		return nil, err
 	}
-	q, err := p.chosen(ctx, o, decide.RunBounds(choice), known(choice.Bound))
+	q, err := p.chosen(problem, o, decide.RunBounds(choice), known(choice.Bound))
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +86,7 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 		return p.ChooseForRun(ctx, o, rounds, numbered...)
 	}
 	undecided, slow := errors.AsType[*decide.UndecidedError](err) // the run itself reports other errors
-	q, err := p.chosen(ctx, o, spec, inputsForRuns(ctx, faults))
+	q, err := p.chosen(problem, o, spec, inputsForRuns(ctx, faults))
 	if err != nil {
 		return nil, err
 	}
@@ -114,11 +113,8 @@ func known(bound *datalog.Program) lister {
 	return func(*datalog.Program, dedalus.Setting) (*datalog.Program, error) { return bound, nil }
 }
 
-// chosen returns the Question for a failure model whose bounds Molly has chosen.
-func (p *Program) chosen(ctx context.Context, o Options, spec Spec, list lister) (*Question, error) {
-	excluded := p.excludedFaults(ctx, o, spec.EOT)
-	choseEOT := cmp.Or(o.EOT, p.Settings().EOT) == nil
-	choseEFF := cmp.Or(o.EFF, p.Settings().EFF) == nil
+// chosen returns the Question for a failure model whose bounds Molly has chosen for an open problem.
+func (p *Program) chosen(open *decide.Problem, o Options, spec Spec, list lister) (*Question, error) {
 	o.EOT, o.EFF, o.CrashUntil = &spec.EOT, &spec.EFF, &spec.CrashUntil
 	q, err := p.unboundQuestion(o)
 	if err != nil {
@@ -128,31 +124,9 @@ func (p *Program) chosen(ctx context.Context, o Options, spec Spec, list lister)
 	if q, err = q.under(spec, list); err != nil {
 		return nil, &dedalus.SpecError{Problem: err}
 	}
-	q.Chosen = true
-	q.choseEOT, q.choseEFF = choseEOT, choseEFF
-	q.excluded = excluded
+	q.Chosen, q.open = true, open
 	return q, nil
 }
-
-// excludedFaults returns the warnings about kinds of faults that are enabled, but that no choice of the
-// open bounds admits, such as restarts under eff=0.
-func (p *Program) excludedFaults(ctx context.Context, o Options, eot int) dedalus.Diagnostics {
-	own := p.Settings()
-	o.EOT = cmp.Or(o.EOT, own.EOT, new(max(eot, admissible.LeastEFF)))
-	o.EFF = cmp.Or(o.EFF, own.EFF, o.EOT)
-	widest, err := p.question(o, func(p *datalog.Program, s dedalus.Setting) (*datalog.Program, error) {
-		if slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool { return r.Choice != nil && r.Choice.Fault.IsDeclared() }) {
-			return p.ForRuns(ctx, s.Nodes, s.Spec, nil) // the list has the first time of each fault rule
-		}
-		return p.WithScenario(s.Nodes, s.Spec, nil)
-	})
-	if err != nil {
-		return nil // the caller resolves the same settings
-	}
-	return widest.Program.Inadmissible(widest.Setting)
-}
-
-func isInadmissible(d dedalus.Diagnostic) bool { return d.Code == "inadmissible" }
 
 // underGivenBounds is Program.Question for a search. If the inputs are too many to list, random runs
 // replace that search, and the Question holds their result.

@@ -15,7 +15,7 @@ type Conclusion = conclusion.Conclusion
 // Conclude verifies the program, or takes the verdict of [Program.Choose]. It fails like Verify,
 // except that a limit gives a conclusion that states that the program is not verified.
 func (q *Question) Conclude(ctx context.Context) (*Conclusion, error) {
-	v, err := q.Verify(ctx, Search{Strategy: verify.Auto, Earliest: true, DeferWarnings: true})
+	v, err := q.Verify(ctx, Search{Strategy: verify.Auto, Earliest: true})
 	if v == nil {
 		return nil, err
 	}

@@ -23,7 +23,7 @@ import (
 //go:embed node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go
 //go:embed internal/base/*/*.go internal/spec/*/*.go internal/explain/*/*.go internal/spec/frozen/first
 //go:embed internal/front/render/*/*.go internal/front/verification/*.go
-//go:embed internal/decide/*.go internal/machine/*.go internal/random/*.go internal/tolerance/*.go
+//go:embed internal/decide/*.go internal/doubt/*.go internal/machine/*.go internal/random/*.go internal/tolerance/*.go
 //go:embed internal/guided/*.go internal/portfolio/*.go internal/rounds/*.go internal/induction/*/*.go
 //go:embed playground/engine/*.go playground/wasm/*.go
 var engineSource embed.FS

@@ -11,6 +11,7 @@ import (
 	"molly/internal/explain/story"
 	"molly/internal/explain/waits"
 	"molly/provenance"
+	"molly/verify"
 )
 
 // maxExplainedTuples limits the memory of an explanation that the user has not asked for by name. Each
@@ -106,6 +107,7 @@ func (q *Question) Subject() text.Subject {
 	return text.Subject{
 		Files: q.Program.Files, Include: q.Program.Include, Define: q.Program.Define, Own: q.Program.Settings(),
 		Program: q.Datalog(), Spec: q.Spec, Nodes: q.Nodes, Outcomes: q.Outcomes,
-		Selected: q.Program.Selected(), Unchecked: q.Program.Unchecked(), Unfinished: q.Unfinished != nil,
+		Selected: q.Program.Selected(), Doubts: verify.DoubtsIn(q.Program.Program, q.Program.Warnings),
+		Unfinished: q.Unfinished != nil,
 	}
 }

@@ -25,8 +25,7 @@
 //	Certify                   create a certificate, which CheckCertificate checks
 //	Tolerance                 add one kind of fault at a time to the failure model
 //	NotCovered                list the kinds of faults that the failure model leaves out
-//	Warnings, ProofWarnings   list the warnings about the problem, or about a proof
-//	PassWarnings              search for the warnings about a pass
+//	Warnings                  list the warnings about the problem that need no evaluation
 //	ScenarioWarnings          list the warnings about a counterexample
 //	Coverage                  delete each rule and premise, and verify the mutants
 //	Repair                    suggest verified edits that remove the counterexamples

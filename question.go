@@ -92,13 +92,11 @@ type Question struct {
 	// Elapsed is the wall-clock time of [Program.Choose], which under given bounds lists the inputs.
 	Elapsed time.Duration
 
-	source    *Program            // Program without the faults and inputs of the failure model
-	observer  decide.Observer     // of the search for the verdict; may be nil
-	excluded  dedalus.Diagnostics // see excludedFaults
-	choseEOT  bool                // Chosen applies to EOT, not only to EFF
-	choseEFF  bool                // and likewise to EFF
-	effOfRun  bool                // EFF was chosen only to admit the faults of one run
-	singleRun bool                // the given bounds are for one run, not for a search
+	source    *Program        // Program without the faults and inputs of the failure model
+	observer  decide.Observer // of the search for the verdict; may be nil
+	open      *decide.Problem // the user's problem, if Chosen is set
+	effOfRun  bool            // EFF was chosen only to admit the faults of one run
+	singleRun bool            // the given bounds are for one run, not for a search
 
 	given  *decide.Problem // see allRuns
 	effort int             // of the last search under the given bounds
@@ -262,24 +260,6 @@ func (q *Question) Replay(words ...string) (*Question, Scenario, error) {
 
 // Datalog returns the program's intermediate representation.
 func (q *Question) Datalog() *datalog.Program { return q.Program.Datalog() }
-
-// Warnings returns the program's warnings plus those that depend on the failure model, such as
-// times beyond EOT and state that a restart loses.
-func (q *Question) Warnings() dedalus.Diagnostics {
-	list := append(dedalus.Diagnostics{}, q.Program.Warnings...)
-	if q.boundsMatter() {
-		list = append(list, q.Program.WarningsUnder(q.Setting)...)
-	} else {
-		expiring := slices.DeleteFunc(q.Program.Horizon(q.Spec.EOT), func(d dedalus.Diagnostic) bool { return d.Code == "horizon" })
-		list = slices.Concat(list, expiring, q.Program.UnboundedWarnings(q.Setting))
-	}
-	// The user is not to blame for a fault that only the chosen bounds exclude, and a single run
-	// needs no faults but its own.
-	if q.Chosen || q.singleRun {
-		return append(slices.DeleteFunc(list, isInadmissible), q.excluded...)
-	}
-	return list
-}
 
 // options returns the options that configure a verify.World.
 func (q *Question) options() verify.Options {

@@ -55,14 +55,14 @@ func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolera
 	if q.Choice != nil && q.Choice.Settled {
 		o.Spec.CrashUntil = 0 // the table leaves time to react itself, and its proofs cover later crashes
 	}
-	if decide.SkippedDeepening(q.Choice) || (q.Choice != nil && q.Choice.Verdict.Grade().Passes()) {
+	if decide.SkippedDeepening(q.Choice) || (q.Choice != nil && q.Choice.Verdict.UnderItsBounds().Grade().Passes()) {
 		pass := *q.Choice
 		pass.Verdict = q.chosenVerdict()
 		how = tolerance.After(pass, how)
 	} else if q.Choice != nil && q.Choice.Verdict.Kind == verify.Counterexample {
 		how = tolerance.AfterBreak(how)
 	}
-	return tolerance.Analyze(ctx, q.Source().Program, o, how)
+	return tolerance.Analyze(ctx, q.Source().Program, o, tolerance.Asked(q.open, how))
 }
 
 // NotCovered lists the kinds of faults that could affect the program but are outside the failure

@@ -56,6 +56,18 @@ type Diagnostic struct {
 	Notes    []Note
 	Hint     string
 	Fixes    []Fix // the first is what Hint proposes
+	// Harmless means that this warning cannot hide a violation, although others with its code can.
+	Harmless bool
+}
+
+// Class returns the effect of the diagnostic on a pass. The codes that [Codes] does not list are about a
+// command's flags or output, not about the program.
+func (d Diagnostic) Class() Class {
+	code, known := CodeNamed(d.Code)
+	if !known || d.Harmless || d.Severity > Warning {
+		return Harmless
+	}
+	return code.Class
 }
 
 // Warned returns a warning without a source position.
@@ -120,6 +132,7 @@ func diagnosticsOf(findings []report.Finding) (list Diagnostics) {
 
 func diagnosticOf(f report.Finding) Diagnostic {
 	d := Diagnostic{Severity: Severity(f.Level), Pos: f.Pos, Code: f.Code, Message: f.Message, Line: f.Line, Width: f.Width, Hint: f.Hint}
+	d.Harmless = f.Harmless
 	for _, n := range f.Notes {
 		d.Notes = append(d.Notes, Note(n))
 	}

@@ -60,11 +60,6 @@ func (p *Program) InOrder(list Diagnostics) Diagnostics {
 	})
 }
 
-// NoEffect describes the first warning about a rule without effect or with a misspelled string, or returns "".
-func (ds Diagnostics) NoEffect() string {
-	return ds.filter(func(d Diagnostic) bool { return d.Code == report.CodeNoEffect || d.Code == report.CodeMisspelled }).Doubt()
-}
-
 // trivialInvariants warns about invariants that no state can violate. Verification skips this check,
 // because its verdict already reports such invariants.
 func (p *Program) trivialInvariants() (list Diagnostics) {

@@ -46,9 +46,9 @@ func before(a, b datalog.Position) bool {
 }
 
 // extents returns the source range of each clause.
-func extents(s *source) []extent {
+func extents(name, text string) []extent {
 	var list []extent
-	for c := range syntax.ScanClauses(s.Name, s.Text) {
+	for c := range syntax.ScanClauses(name, text) {
 		first, last := c.End, c.End
 		if n := len(c.Tokens); n > 0 {
 			first = c.Tokens[0]
@@ -94,7 +94,7 @@ func readIgnores(r *report.Reporter, s *source, comments []syntax.Token) []Ignor
 			continue
 		}
 		if clauses == nil {
-			clauses = extents(s)
+			clauses = extents(s.Name, s.Text)
 		}
 		ig.attach(clauses)
 		list = append(list, ig)
@@ -193,6 +193,22 @@ func withoutIgnored(ignores []Ignore, found Diagnostics) Diagnostics {
 
 // Unignored returns the diagnostics that no comment of the program suppresses.
 func (p *Program) Unignored(found Diagnostics) Diagnostics { return withoutIgnored(p.ignores, found) }
+
+// Ignores returns the program's lint comments.
+func (p *Program) Ignores() []Ignore { return p.ignores }
+
+// IgnoreComment returns the comment that suppresses a warning, and whether it belongs on the warning's line.
+// Otherwise the warning is about no clause, and the comment can be anywhere in the file.
+func (p *Program) IgnoreComment(d Diagnostic) (comment string, onLine bool) {
+	if file := p.byName[d.Pos.File]; file != nil {
+		onLine = slices.ContainsFunc(extents(file.Name, file.Text), func(e extent) bool { return e.has(d.Pos) })
+	}
+	verb := "file-ignore"
+	if onLine {
+		verb = "ignore"
+	}
+	return fmt.Sprintf("// %s:%s %s REASON", lintWord, verb, d.Code), onLine
+}
 
 // unusedIgnore is the code of a comment that ignores nothing.
 const unusedIgnore = "unused-ignore"

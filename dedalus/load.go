@@ -240,9 +240,8 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		program: d, loaded: d, order: order, inputs: d.Choices(), settled: new(settledChoices),
 		settings: ld.gather.settings, language: ld.Language, meaning: ld.Defaults,
 		sources: ld.sources, byName: ld.FileNamed, roles: values(ld.Roles), replacedNodes: ld.ReplacedNodes,
-		warnings: found, ignores: ld.ignore, misspelled: diagnosticsOf(ld.Misspelled),
-		tolerated: diagnosticsOf(ld.Tolerated),
-		times:     ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues,
+		warnings: found, ignores: ld.ignore, tolerated: diagnosticsOf(ld.Tolerated),
+		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues,
 	}
 	d.Roles = map[string]string{}
 	for _, r := range slices.Backward(p.roles) {

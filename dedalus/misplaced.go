@@ -38,7 +38,7 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		}
 		hint := "the first column is the location; the nodes are " + strings.Join(nodes, ", ")
 		if similar {
-			hint = fmt.Sprintf("%s %q?", nodeHint, meant)
+			hint = fmt.Sprintf("did you mean the node %q?", meant)
 		}
 		name := p.loaded.SourceName(id)
 		list = append(list, p.warning(at, name, "no-node",
@@ -64,8 +64,6 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 	return list
 }
 
-const nodeHint = "did you mean the node"
-
 // misspelledNode finds a node that is one edit away from a name. A different last letter does not
 // count, because it usually marks a plural or another member of a series.
 func misspelledNode(name string, nodes []string) (string, bool) {
@@ -79,10 +77,4 @@ func misspelledNode(name string, nodes []string) (string, bool) {
 		}
 	}
 	return "", false
-}
-
-// MisspelledNode describes the first location that is not a node but resembles one, or returns "".
-// Such a location makes a vacuous result inconclusive.
-func (p *Program) MisspelledNode(nodes []string) string {
-	return p.Misplaced(nodes).filter(func(d Diagnostic) bool { return strings.HasPrefix(d.Hint, nodeHint) }).Doubt()
 }

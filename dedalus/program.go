@@ -30,7 +30,6 @@ type Program struct {
 	warnings      Diagnostics // from the checks, including ignored ones
 	tolerated     Diagnostics // harmless cases of a warning: not reported, but they justify an ignore comment
 
-	misspelled Diagnostics
 	overwrites []unit.Overwrite
 	offNodes   map[string]bool // the relations that hold history at a location that is not a node
 	queues     []ast.Queue     // without those that another file extends
@@ -44,6 +43,9 @@ func (p *Program) Datalog() *datalog.Program { return p.program }
 
 // Settings returns the settings of the program's directives.
 func (p *Program) Settings() Settings { return p.settings }
+
+// Warnings returns the warnings from loading the program, except those that its comments suppress.
+func (p *Program) Warnings() Diagnostics { return p.Unignored(p.warnings) }
 
 // Sources returns the program's source files, in load order.
 func (p *Program) Sources() []Source { return p.sources }

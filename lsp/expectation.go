@@ -3,7 +3,6 @@ package lsp
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -59,10 +58,7 @@ func proofReport(ctx context.Context, p *molly.Program, e expect.Expectation) (s
 	if err != nil {
 		return "", err
 	}
-	warnings := slices.Concat(p.Warnings, q.Program.UnboundedWarnings(q.Setting))
-	proof := text.Proof{
-		Result: r, NoPass: r.Inconclusive(p.Program, nil), Doubt: warnings.Doubt(), Elapsed: time.Since(start),
-	}
+	proof := text.Proof{Result: r, Elapsed: time.Since(start)}
 	if r.Verdict == prove.Counterexample {
 		run := verify.Judged{Scenario: r.Witness.Scenario, Violated: r.Witness.Violated}
 		proof.Unminimized = &verify.Finding{Judged: run, Alike: 1}

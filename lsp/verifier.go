@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -273,7 +274,11 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 		return nil
 	}
 	var list []job
-	text := p.canonical() + p.loaded.Unchecked() // a lint:ignore comment can change the verdict
+	// The title of a doubt has its line, and a lint:ignore comment can change the verdict.
+	text := p.canonical() + verify.DoubtsIn(p.loaded.Program, p.loaded.Warnings).Describe()
+	for _, comment := range p.loaded.Ignores() {
+		text += fmt.Sprint("\x00", comment.Pos, comment.Code, comment.Whole)
+	}
 	if at := p.loaded.Settings().Pos; at.IsValid() {
 		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
 			return s.verdicts.verifyDirective(ctx, text, path, p.loaded)
@@ -309,8 +314,8 @@ func titleOf(v *molly.Verdict) string {
 		return "✗ counterexample without any fault"
 	case v.Kind == verify.Counterexample:
 		return "✗ counterexample: " + expect.Written(v.Findings[0].Scenario)
-	case v.Kind == verify.Certified && v.Unchecked != "":
-		return "inconclusive: " + v.Unchecked
+	case v.Doubts.Mistake() != nil:
+		return "inconclusive: " + v.Doubts.Mistake().Reason()
 	case len(v.Trivial) > 0:
 		return "vacuous: " + v.Trivial[0].Reason.Text
 	case v.Kind == verify.Certified && v.Vacuous:
@@ -319,6 +324,8 @@ func titleOf(v *molly.Verdict) string {
 		return unchecked[0].Describe()
 	case v.Kind == verify.Certified && v.OnlyClaims:
 		return "claims reached; " + verify.NoInvariant
+	case v.Unproved && v.UnderItsBounds().Grade().Passes():
+		return "inconclusive: no proof; no violation under " + v.Spec.String()
 	case v.Inconclusive() != "":
 		return "inconclusive: " + v.Inconclusive()
 	case v.Grade().Passes():
@@ -328,5 +335,5 @@ func titleOf(v *molly.Verdict) string {
 		}
 		return title
 	}
-	return "unknown: " + v.Reason
+	return "inconclusive: " + v.Reason
 }

@@ -85,8 +85,6 @@ func proveTool(ctx context.Context, tell *progress, in proveInput) (answer, erro
 	if err != nil {
 		return answer{}, withDiagnostics(a.Question, a.Warnings, err)
 	}
-	a.SearchWarnings(ctx)
-	a.Grade(false)
 	a.Proof.Elapsed = time.Since(start)
 
 	var b strings.Builder

@@ -109,7 +109,7 @@ func (v *Verdict) Describe(program string) string {
 		}
 		return fmt.Sprintf("certified%s: no admissible faults violate the invariant of %s under %v", vacuously, program, v.Spec)
 	}
-	return fmt.Sprintf("unknown: the search of %s under %v ended without a verdict", program, v.Spec)
+	return fmt.Sprintf("inconclusive: the search of %s under %v ended without a verdict", program, v.Spec)
 }
 
 // maxFormulaLength limits formulas in human-readable output, in characters.

@@ -97,11 +97,9 @@ type Options struct {
 	MaxExecutions int
 	MaxFacts      int // as in eval.Options
 
-	// DeferWarnings makes molly.Question.Verify leave out the warnings that need searches of their own, so
-	// that the caller can show the verdict first. Effort limits those searches to a fifth of that many
-	// CPU seconds; the default is 20. It also limits the guided runs that join a slow search.
-	DeferWarnings bool
-	Effort        int
+	// Effort limits the searches of molly.Question.Verify for doubts to a fifth of that many CPU seconds; the
+	// default is 20. It also limits the guided runs that join a slow search.
+	Effort int
 	// Prover is required by IC3. Without it, Auto races only the other strategies.
 	Prover Prover
 

@@ -1,11 +1,5 @@
 package verify
 
-import (
-	"cmp"
-
-	"molly/dedalus"
-)
-
 // This file decides whether a result counts as a pass. Text, JSON, exit codes, CI formats,
 // certificates and the interactive tools only present that decision.
 
@@ -18,7 +12,8 @@ const (
 	// result is not evidence: see [Grounds.Inconclusive].
 	GradeInconclusive Grade = iota
 	GradeViolated
-	// GradeWeakPass is a pass in which an invariant is vacuous, or only claims were checked.
+	// GradeWeakPass is a pass in which only claims were checked, or an invariant is not shown to be non-vacuous.
+	// A lint:ignore comment accepts that invariant, or a limit has ended its check.
 	GradeWeakPass
 	GradePass
 )
@@ -26,49 +21,49 @@ const (
 // Passes reports whether the result counts as a success.
 func (g Grade) Passes() bool { return g >= GradeWeakPass }
 
-// Strictness holds the findings about the source that a strict check rejects.
-type Strictness struct {
-	NoEffect      string // see [dedalus.Diagnostics.NoEffect]
-	DeadInvariant string // see [dedalus.Diagnostics.DeadInvariant]
-}
-
-// Strict returns the strictness for a program with these warnings.
-func Strict(warnings dedalus.Diagnostics) *Strictness {
-	return &Strictness{NoEffect: warnings.NoEffect(), DeadInvariant: warnings.DeadInvariant()}
-}
-
-// The beginnings of the reasons that quote a warning.
-const (
-	StrictVacuous  = "--strict rejects a vacuous invariant: "
-	StrictNoEffect = "--strict rejects a rule without effect: "
-)
-
 // Grounds describes a complete search or proof that found no violation.
 type Grounds struct {
-	Unchecked  string      // see [Unchecked]
-	Unreached  string      // why a reachability claim fails, or ""
-	Vacuous    bool        // some invariant is not shown to be non-vacuous
-	OnlyClaims bool        // the program has no invariant
-	Strictness *Strictness // nil unless the check is strict
+	Doubts       Doubts
+	Insufficient string // see [Verdict]
+	Unproved     bool   // see [Verdict]
+	Unreached    string // why a reachability claim fails, or ""
+	Vacuous      bool   // some invariant is not shown to be non-vacuous
+	OnlyClaims   bool   // the program has no invariant
+}
+
+// Doubt returns the doubt that is the main reason why the result is no pass, or nil. Bounds that are too short,
+// and claims that are not reached, often explain why an invariant is vacuous.
+func (g Grounds) Doubt() *Doubt {
+	if mistake := g.Doubts.Mistake(); mistake != nil {
+		return mistake
+	}
+	if len(g.Doubts) == 0 || g.Insufficient != "" || g.Unreached != "" {
+		return nil
+	}
+	return &g.Doubts[0]
 }
 
 // Inconclusive returns why the result does not count as a pass, or "".
 func (g Grounds) Inconclusive() string {
-	switch strict := g.Strictness; {
-	case g.Unchecked != "":
-		return g.Unchecked
+	switch doubt := g.Doubt(); {
+	case doubt != nil:
+		return doubt.Reason()
+	case g.Insufficient != "":
+		return g.Insufficient
 	case g.Unreached != "":
 		return g.Unreached
-	case strict == nil:
-		return ""
-	case strict.NoEffect != "":
-		return StrictNoEffect + strict.NoEffect
-	case strict.DeadInvariant != "":
-		return StrictVacuous + strict.DeadInvariant
-	case g.Vacuous:
-		return "--strict requires every invariant to be non-vacuous"
+	case g.Unproved:
+		return "there is no proof"
 	}
 	return ""
+}
+
+// Describe is Inconclusive with the remedy of a doubt, for output that has only one line.
+func (g Grounds) Describe() string {
+	if doubt := g.Doubt(); doubt != nil {
+		return doubt.Describe()
+	}
+	return g.Inconclusive()
 }
 
 // Grade returns the grade of the result.
@@ -82,26 +77,28 @@ func (g Grounds) Grade() Grade {
 	return GradePass
 }
 
-// Unchecked describes a mistake in the source that disables a property, or returns "". A misspelled
-// node counts only if an invariant is vacuous.
-func Unchecked(p *dedalus.Program, nodes []string, vacuous bool) string {
-	if why := p.Unchecked(); why != "" || !vacuous {
-		return why
-	}
-	return p.MisspelledNode(nodes)
+// UnderItsBounds returns the verdict as if the user had given the bounds that Molly chose.
+func (v *Verdict) UnderItsBounds() *Verdict {
+	bounded := *v
+	bounded.Unproved = false
+	return &bounded
 }
 
-// CheckSource sets Unchecked from the source of the verified program.
-func (v *Verdict) CheckSource(p *dedalus.Program) {
-	v.Unchecked = Unchecked(p, v.Nodes, v.Vacuous || len(v.PropertiesWith(StatusVacuous)) > 0)
+// Stated returns the kind that a report shows. It is Certified only for a pass.
+func (v *Verdict) Stated() Kind {
+	if v.Inconclusive() != "" {
+		return Inconclusive
+	}
+	return v.Kind
 }
 
 // HasBounds reports whether Spec has an EOT. It has none if the verdict comes from a proof with an
 // unknown recovery time, and no bounds were certified.
 func (v *Verdict) HasBounds() bool { return v.Spec.EOT > 0 }
 
-func (v *Verdict) grounds() Grounds {
-	g := Grounds{Unchecked: cmp.Or(v.Unchecked, v.Insufficient), OnlyClaims: v.OnlyClaims, Strictness: v.Strictness}
+// Grounds returns the grounds of a certified verdict.
+func (v *Verdict) Grounds() Grounds {
+	g := Grounds{Doubts: v.Doubts, Insufficient: v.Insufficient, Unproved: v.Unproved, OnlyClaims: v.OnlyClaims}
 	g.Vacuous = v.Vacuous || len(v.PropertiesWith(StatusVacuous, StatusUndecided)) > 0
 	if v.ClaimsFail() {
 		g.Unreached = "a sometimes claim was not reached"
@@ -114,7 +111,7 @@ func (v *Verdict) Inconclusive() string {
 	if v.Kind != Certified {
 		return ""
 	}
-	return v.grounds().Inconclusive()
+	return v.Grounds().Inconclusive()
 }
 
 // Grade returns the overall meaning of the verdict.
@@ -123,7 +120,7 @@ func (v *Verdict) Grade() Grade {
 	case Counterexample:
 		return GradeViolated
 	case Certified:
-		return v.grounds().Grade()
+		return v.Grounds().Grade()
 	}
 	return GradeInconclusive
 }

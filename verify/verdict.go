@@ -18,6 +18,8 @@ const (
 	Certified      Kind = "certified"
 	Counterexample Kind = "counterexample"
 	Unknown        Kind = "unknown"
+	// Inconclusive replaces Certified in the report of a result that is no pass; see [Verdict.Stated].
+	Inconclusive Kind = "inconclusive"
 )
 
 // Verdict is the result of a search.
@@ -70,13 +72,14 @@ type Verdict struct {
 	Properties []PropertyVerdict
 	// OnlyClaims means that the program has `sometimes` claims but no invariant to check.
 	OnlyClaims bool
-	// Unchecked describes a mistake in the source that disables a property. The caller sets it
-	// with [Verdict.CheckSource], because the search does not see the source.
-	Unchecked string
-	// Insufficient, if the caller sets it, is why bounds that Molly chose do not support a pass.
+	// Doubts keep a certified verdict from being a pass. The search does not see the source, so its caller sets
+	// them, as molly.Question.Verify does.
+	Doubts Doubts
+	// Insufficient, if the caller sets it, is another reason why a certified verdict is no pass, such as chosen
+	// bounds that are too short.
 	Insufficient string
-	// Strictness, if the caller sets it, makes vacuity and rules without effect inconclusive.
-	Strictness *Strictness
+	// Unproved means that Molly chose a bound, and no proof covers its other values.
+	Unproved bool
 	// Owed describes the executions in which the invariant is non-vacuous.
 	Owed Owed
 	// Unseen describes transient violations that a check at EOT may miss.
@@ -132,6 +135,8 @@ type Warning struct {
 	Pos  datalog.Position // the rule, if any
 	Node string           // the node, if any
 	Hint string           // how to fix it, if known
+	// Harmless is as in [molly/dedalus.Diagnostic].
+	Harmless bool
 }
 
 // ProgramError is a runtime error in the program, such as an integer overflow.

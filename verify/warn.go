@@ -62,14 +62,19 @@ func (s *search) warnSilent(nodes []string) {
 	if s.options.Spec.EOT == 1 {
 		return // messages sent at EOT are never delivered, so none are sent
 	}
+	// Every node of a program without messages is silent by design.
+	sends := slices.ContainsFunc(s.world.program.Rules, func(r datalog.Rule) bool { return r.Timing == datalog.Asynchronous })
 	for _, n := range nodes {
 		s.verdict.Warnings = append(s.verdict.Warnings, Warning{
-			Code: "silent-node", Node: n,
+			Code: "silent-node", Node: n, Harmless: !sends,
 			Text: fmt.Sprintf("node %q neither sends nor receives: no message from or to it can arrive by time %d (EOT)",
 				n, s.options.Spec.EOT),
 		})
 	}
 }
+
+// Misdirected warns about the messages of one run whose sender or receiver is not a node.
+func Misdirected(run *eval.Lineage) []Warning { return misdirected(run.Program(), run.Misdirected()) }
 
 // misdirected warns about messages whose sender or receiver is not a node.
 func misdirected(p *datalog.Program, messages []eval.Misdirected) (list []Warning) {

@@ -85,6 +85,10 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	if err != nil {
 		return e.failed(err)
 	}
+	doubts, err := e.doubts(c.Context())
+	if err != nil {
+		return e.failed(err)
+	}
 	if f.plot.Requested() {
 		title := fmt.Sprintf("%s under %v, crash probability %s", e.Program.Name(), e.Spec, chances[0].Crash)
 		if err := f.plot.Write(&t.Tool, view.Chances(title, chances, f.plot.Style()), ""); err != nil {
@@ -94,13 +98,13 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	if f.sources.json {
 		out := wire.NewCount(tally, chances)
 		out.Warnings, out.Elapsed = wire.Diagnostics(e.warnings), wire.Seconds(elapsed)
-		return cmp.Or(wire.Encode(&t.Out, out), e.passed())
+		return cmp.Or(wire.Encode(&t.Out, out), e.passed(doubts))
 	}
 	e.Show(e.warnings)
 	if f.curve.String() != "" {
-		return cmp.Or(text.Curve(&t.Out, chances), e.passed())
+		return cmp.Or(text.Curve(&t.Out, chances), e.passed(doubts))
 	}
-	return cmp.Or(text.Count(&t.Out, t.style, e.Subject(), tally, chances, elapsed), e.passed())
+	return cmp.Or(text.Count(&t.Out, t.style, e.Subject(), tally, chances, elapsed), e.passed(doubts))
 }
 
 // count counts the violating scenarios and computes their probability at the given rates.

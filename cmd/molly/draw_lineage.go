@@ -160,13 +160,13 @@ const searchLonger = "Run molly verify with a larger --effort, and give molly dr
 func (e *session) unreached(claim verify.PropertyVerdict) error {
 	e.Show(e.warnings)
 	problem := fmt.Sprintf("no witness to draw: no execution under %v reaches %q\n", e.Spec, claim.Name)
-	switch {
+	switch doubts := verify.DoubtsIn(e.Program.Program, e.warnings); {
 	case e.Choice == nil:
 		return usageError("%sRaise --eot and --eff, or check the claim at %s.", problem, claim.Pos.Short())
 	case decide.ProofOf(e.Choice) != nil:
 		return usageError("no witness to draw: no execution of any length reaches %q\nCheck the claim at %s.", claim.Name, claim.Pos.Short())
-	case e.warnings.Doubt() != "":
-		return usageError("%sThe cause may be this warning: %s", problem, e.warnings.Doubt())
+	case doubts != nil:
+		return usageError("%sNote that %s", problem, doubts[0].Reason())
 	}
 	return usageError("%sThese are the largest bounds that the search reached.\n%s", problem, searchLonger)
 }

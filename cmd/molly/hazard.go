@@ -44,6 +44,12 @@ func (t *tool) hazard(c *cobra.Command, f *hazardFlags, files []string) error {
 	if found == nil {
 		return e.failed(err)
 	}
+	var doubts verify.Doubts
+	if found.Complete && found.Number(verify.FateConfirmed) == 0 {
+		if doubts, err = e.doubts(t.Context()); err != nil {
+			return e.failed(err)
+		}
+	}
 	e.warn(found.Warnings)
 	var written error
 	if f.sources.json {
@@ -64,5 +70,5 @@ func (t *tool) hazard(c *cobra.Command, f *hazardFlags, files []string) error {
 	case !found.Complete:
 		return ended(exitInconclusive)
 	}
-	return e.passed()
+	return e.passed(doubts)
 }

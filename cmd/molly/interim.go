@@ -79,6 +79,7 @@ func interimReport(t *tool, p *molly.Program, a *decide.Answer, o verify.Options
 	if a.Asked.OpenEOT || a.Asked.OpenEFF {
 		q.Chosen, q.Choice = true, a
 	}
+	v.Doubts = verify.DoubtsIn(p.Program, p.Warnings)
 	r := &report{session: &session{tool: t, Question: q, warnings: p.Warnings}, options: o, verdict: v}
 	r.outcome = verification.Result{Question: q, Warnings: p.Warnings}
 	r.outcome.Search = text.Search{Verdict: v, Options: o, Err: a.Limit, Choice: q.Choice}

@@ -26,6 +26,7 @@ import (
 type unboundedFlags struct {
 	prove.Options
 	lacksSettle bool // see [decide.LacksSettle]
+	hasDoubt    bool // no proof will count
 }
 
 func (f *unboundedFlags) register(c *cobra.Command) {
@@ -54,6 +55,7 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 func (f *unboundedFlags) adopt(c *cobra.Command, e *session) {
 	e.warnings = proving.Warnings(e.Question, unusedFlags(c, "bounded searches such as verify", "eot", "eff"))
 	f.Options = proving.Options(e.Question, f.Options)
+	f.hasDoubt = verify.DoubtsIn(e.Program.Program, e.warnings) != nil
 }
 
 // showProgress reports progress until the returned function is called.
@@ -78,6 +80,8 @@ func (f *unboundedFlags) slowNote(p prove.Progress) string {
 	const hint = "  hint: lemmas, which suit large specs, prove progress only with --settle"
 	note := provedSoFar(p, f.Caps)
 	switch {
+	case f.hasDoubt:
+		return ""
 	case !f.lacksSettle || p.Proved:
 		return note
 	case note == "":
@@ -122,7 +126,7 @@ func (t *tool) proveCommand() *cobra.Command {
 	f.sizes.register(c)
 	f.certificate.register(c)
 	flags := c.Flags()
-	flags.BoolVar(&f.strict, "strict", false, strictUsage)
+	flags.BoolVar(&f.strict, "strict", false, "treat an unfinished check for a doubt as inconclusive")
 	flags.BoolVar(&f.showProof, "show-proof", false, "print the inductive invariant")
 	flags.BoolVar(&f.verbose, "verbose", false, "print the details of the result, and the work of each search")
 	flags.Lookup("eot").Hidden, flags.Lookup("eff").Hidden = true, true
@@ -160,10 +164,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	}
 	a.Proof.Elapsed = time.Since(start)
 	code := f.code(ctx, a.Proof)
-	if err = f.print(e, a); err == nil && a.Proof.Verdict == prove.Proved && !f.sources.json {
-		search := func(ctx context.Context) []verify.Warning { return e.ProofWarnings(ctx, a.Proof.Result) }
-		err = e.warnLate(ctx, code, false, search)
-	}
+	err = f.print(e, a)
 	if err == nil && f.verbose && !f.sources.json {
 		err = searches.Write(&e.Out, t.trace)
 	}
@@ -185,17 +186,13 @@ func (f *proveFlags) newAttempt(c *cobra.Command, e *session) (_ *proving.Attemp
 	f.unbounded.PreferClauses = f.showProof
 	f.unbounded.SearchLonger = c.Flags().Changed("timeout")
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
-	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings}
+	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings, Strict: f.strict}
 	a.HidesWitnesses = !f.sources.json && !f.verbose && !e.Datalog().OnlyClaims()
 	return a, end
 }
 
-// conclude grades the result of the search, and then minimizes its counterexample or writes its certificate.
+// conclude minimizes the counterexample of the search, or writes its certificate.
 func (f *proveFlags) conclude(ctx context.Context, e *session, a *proving.Attempt) error {
-	if f.sources.json { // the text of a proof is printed before this search
-		a.SearchWarnings(ctx)
-	}
-	a.Grade(f.strict)
 	e.Question, e.warnings = a.Question, a.Warnings
 	if a.Proof.Verdict != prove.Counterexample {
 		f.writeCertificate(e, a.Proof)
@@ -219,7 +216,7 @@ func (f *proveFlags) writeCertificate(e *session, proof text.Proof) {
 	case f.certificate.file == "":
 	case proof.Verdict != prove.Proved:
 		f.certificate.err = errors.New("there is no verdict")
-	case !f.certificate.withhold(e, proof.NoPass != ""):
+	case !f.certificate.withhold(e, !proof.Grade().Passes()):
 		f.certificate.save(proof.Certificate(e.Program.Program).Bytes())
 	}
 }
@@ -247,7 +244,7 @@ func (f *proveFlags) code(ctx context.Context, proof text.Proof) int {
 		return exitInterrupted
 	case proof.Verdict == prove.Counterexample:
 		return exitCounterexample
-	case proof.Verdict == prove.Unknown, proof.NoPass != "", f.certificate.err != nil:
+	case !proof.Grade().Passes(), f.certificate.err != nil:
 		return exitInconclusive
 	}
 	return exitOK

@@ -4,18 +4,14 @@ import (
 	"context"
 	"errors"
 	"math"
-	"slices"
 
 	"github.com/spf13/cobra"
 
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
-	"molly/internal/base/meter"
-	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
-	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
 	"molly/verify"
 )
@@ -64,40 +60,6 @@ func (e *session) warn(list []verify.Warning) {
 	e.warnings = text.Warned(e.warnings, e.Program.Program, e.Setting, list)
 }
 
-// warnLate prints the text of a pass, and then the warnings that need searches of their own. Those searches
-// can be brief, unless a warning changes the exit code.
-func (e *session) warnLate(
-	ctx context.Context, code int, brief bool, search func(context.Context) []verify.Warning,
-) error {
-	if err := e.Flush(); err != nil {
-		return err
-	}
-	if e.Output.Werror { // a search that does not return must not pass
-		e.tool.Settle(exitUsage)
-	} else {
-		e.tool.Settle(code)
-	}
-	if brief && !e.Output.Werror {
-		limited, cancel := meter.WithLimit(ctx, decide.BriefWarningsWork)
-		defer cancel()
-		ctx = limited
-	}
-	line := terminal.NewProgress(e.Stderr, 0)
-	line.Say("searching for warnings")
-	found := search(ctx)
-	line.End()
-	earlier, late := e.warnings, text.Warned(nil, e.Program.Program, e.Setting, found)
-	e.warnings = slices.Concat(earlier, late)
-	e.Show(late)
-	if code == exitInconclusive || earlier.Doubt() != "" {
-		return nil
-	}
-	for i := range late {
-		late[i].Message = late[i].Code // the message has just been printed, and its scenario can be long
-	}
-	return text.LateDoubt(&e.Out, e.style, late.Doubt())
-}
-
 // note adds a warning without a source position.
 func (e *session) note(code, format string, args ...any) {
 	e.warnings = append(e.warnings, dedalus.Warned(code, format, args...))
@@ -128,10 +90,23 @@ func (e *session) failed(err error) error {
 	return err
 }
 
+// doubts returns those of molly verify, for a command that has evaluated all runs itself. It adds their warnings.
+func (e *session) doubts(ctx context.Context) (verify.Doubts, error) {
+	r := verification.Run(ctx, e.Question, e.warnings, verify.Options{Strategy: verify.Symbolic, NoMinimize: true})
+	switch {
+	case r.Err != nil:
+		return nil, r.Err
+	case r.Kind != verify.Certified:
+		return verify.DoubtsIn(e.Program.Program, e.warnings), nil
+	}
+	e.warnings = r.Warnings
+	return r.Doubts, nil
+}
+
 // passed ends a command that checks only invariants and would otherwise exit with code 0.
-func (e *session) passed() error {
-	if why := e.Program.Unchecked(); why != "" {
-		return cli.Exit(exitInconclusive, "inconclusive: "+why)
+func (e *session) passed(doubts verify.Doubts) error {
+	if doubts != nil {
+		return cli.Exit(exitInconclusive, "inconclusive: "+doubts.Describe())
 	}
 	if e.Datalog().OnlyClaims() {
 		return cli.Exit(exitInconclusive, "inconclusive: "+verify.NoInvariant+"; use molly verify to check claims")

@@ -137,14 +137,6 @@ func (r *sizesRun) searchVariant(ctx context.Context, p bysize.Problem, _ *prove
 	return result.Result, nil
 }
 
-// limitWarnings returns the context for the searches for warnings after the pass of one size.
-func (t *tool) limitWarnings(ctx context.Context) (context.Context, context.CancelFunc) {
-	if t.Output.Werror {
-		return context.WithCancel(ctx)
-	}
-	return meter.WithLimit(ctx, decide.BriefWarningsWork)
-}
-
 // publish gives the backstop the finished rows.
 func (r *sizesRun) publish() {
 	var out bytes.Buffer

@@ -50,18 +50,14 @@ func (f verifyFlags) searchSize(
 		return nil, err
 	}
 	r := f.newReport(e, t.Output.Format)
-	r.looksFurther, r.options.DeferWarnings = false, true
+	r.looksFurther = false
 	r.outcome = e.verify(ctx, r.options)
 	if r.outcome.Verdict == nil {
 		return nil, e.failed(r.outcome.Err)
 	}
 	r.verdict, e.warnings = r.outcome.Verdict, r.outcome.Warnings
-	limited, cancel := t.limitWarnings(ctx)
-	defer cancel()
-	e.warn(e.PassWarnings(limited, r.verdict, r.options))
-	r.outcome.Warnings, r.outcome.Doubt = e.warnings, e.warnings.Doubt()
 	if f.strict {
-		r.outcome.MakeStrict()
+		r.outcome.MakeStrict(ctx)
 	}
 
 	result := &sized{Result: bysize.Result{Verdict: bysize.Inconclusive}, warnings: e.warnings}
@@ -112,11 +108,6 @@ func (f proveFlags) searchSize(
 	if err == nil && a.Proof.Verdict == prove.Counterexample {
 		e.Question = a.Question
 		err = a.Minimize(ctx, e.search, f.sources.json)
-	} else if err == nil {
-		limited, cancel := t.limitWarnings(ctx)
-		defer cancel()
-		a.SearchWarnings(limited)
-		a.Grade(f.strict)
 	}
 	e.Question, e.warnings = a.Question, a.Warnings
 	if err != nil {
@@ -138,7 +129,7 @@ func verdictOfProof(e *session, proof text.Proof) bysize.Result {
 	switch {
 	case proof.Verdict == prove.Counterexample:
 		return bysize.Result{Verdict: bysize.Counterexample}
-	case proof.Verdict != prove.Proved, proof.NoPass != "":
+	case !proof.Grade().Passes():
 		return bysize.Result{Verdict: bysize.Inconclusive}
 	case len(proof.Vacuous()) > 0:
 		return bysize.Result{Verdict: bysize.Inconclusive, Weak: true}

@@ -169,12 +169,12 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 			return err
 		}
 	}
-	return cmp.Or(ended(sweepCode(result)), e.passed())
+	return cmp.Or(ended(sweepCode(result)), e.passed(e.Subject().Doubts))
 }
 
 func (e *session) sweepJSON(o sweep.Options, r *sweep.Result) wire.Sweep {
 	j := wire.NewSweep(e.Program.Files, e.Nodes, o, r)
-	j.Define, j.Unchecked = e.Program.Define, e.Program.Unchecked()
+	j.Define, j.Unchecked = e.Program.Define, e.Subject().Doubts.Describe()
 	if j.Unchecked == "" && e.Datalog().OnlyClaims() {
 		j.Unchecked = verify.NoInvariant
 	}

@@ -44,7 +44,7 @@ func (t *tool) sweepEach(ctx context.Context, f *sweepFlags, files []string) err
 		document.Rows = append(document.Rows, wire.NewSweepRow(e.sweepJSON(plan.Options, result), result))
 		all.Variants = append(all.Variants, result.Variants...)
 		all.Stopped = cmp.Or(result.Stopped, all.Stopped)
-		if why := e.passed(); why != nil && unchecked == nil {
+		if why := e.passed(e.Subject().Doubts); why != nil && unchecked == nil {
 			unchecked = inFile(files[i], why)
 		}
 	}

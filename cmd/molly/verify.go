@@ -22,7 +22,7 @@ import (
 	"molly/viz/sample"
 )
 
-const strictUsage = "treat a vacuous invariant or a rule without effect as inconclusive (exit code 3)"
+const strictUsage = "treat a counterexample just beyond the problem, or an unfinished check for a doubt, as inconclusive"
 
 type verifyFlags struct {
 	searchFlags
@@ -39,13 +39,10 @@ type verifyFlags struct {
 	against     againstFlag
 	sizes       sizesFlag
 
-	headline string // of a proof, if it has preceded the search for the recovery time
-
 	// These are for watch.
 	preview func(context.Context, *molly.Program, molly.Options) // precedes the search; may be nil
 	found   *report                                              // the result
-	// recovery limits the search for the recovery time. If that is brief, so is the search for the
-	// warnings about a proof.
+	// recovery limits the search for the recovery time.
 	recovery decide.RecoverySearch
 }
 
@@ -101,9 +98,6 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		if !f.showsWitnesses(p, t.Output.Format) {
 			how = decide.WithAnyWitnesses(how)
 		}
-		if f.announcesProof(t.Output.Format) {
-			return f.announcingProof(how)(t, p, o)
-		}
 		return f.against.loadAndVerify(f.sources, how)(t, p, o)
 	}
 	e, err := f.begin(t, c, files)
@@ -121,7 +115,8 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		return e.failed(r.outcome.Err)
 	}
 	if f.strict {
-		r.outcome.MakeStrict()
+		r.further(ctx)
+		r.outcome.MakeStrict(ctx)
 	}
 	f.found = r
 	e.warnings = r.outcome.Warnings
@@ -151,12 +146,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if code != exitOK { // a pass stands if the user interrupts an optional search
 		code = r.code(ctx)
 	}
-	if r.options.DeferWarnings && r.verdict.Kind == verify.Certified {
-		brief := decide.ProofOf(e.Choice) != nil && f.recovery == decide.BriefRecovery
-		search := func(ctx context.Context) []verify.Warning { return e.PassWarnings(ctx, r.verdict, r.options) }
-		err = e.warnLate(ctx, code, brief, search)
-	}
-	if err == nil && (t.Output.Format == cli.Text || t.Output.Format == cli.GitHub) {
+	if t.Output.Format == cli.Text || t.Output.Format == cli.GitHub {
 		err = r.lookFurther(ctx, code)
 	}
 	if err == nil && f.verbose && t.Output.Format == cli.Text {
@@ -211,20 +201,15 @@ func (f *verifyFlags) resolve(c *cobra.Command, e *session) error {
 
 // newReport returns a report that has the options of the search, but no verdict yet.
 func (f *verifyFlags) newReport(e *session, format cli.Format) *report {
-	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
-	r.verbose, r.earlierHeadline = f.verbose, f.headline
+	r := &report{session: e, options: f.options, diagram: f.diagram, certificate: f.certificate}
+	r.verbose = f.verbose
 	r.against = f.against.program
-	r.looksFurther = f.further.Value || (!f.further.Given && format == cli.Text)
+	r.looksFurther = f.further.Value || (!f.further.Given && (format == cli.Text || f.strict))
 	if f.options.All && format != cli.SARIF {
 		r.list = &listing{report: r, json: f.sources.json}
 		r.options.Progress = r.list.onEvent
 	}
 	r.options.Effort = f.effort
-	// A page and a JSON document include the warnings, so only text can precede them.
-	r.options.DeferWarnings = format == cli.Text && f.page.dir == ""
-	if e.Output.Werror && e.Choice == nil && r.looksFurther {
-		r.options.DeferWarnings = false // they decide the exit code, so no optional search may use up their time
-	}
 	return r
 }
 
@@ -317,7 +302,6 @@ func (e *session) verify(ctx context.Context, o verify.Options) verification.Res
 type report struct {
 	*session
 	options verify.Options
-	strict  bool
 	verdict *verify.Verdict
 	outcome verification.Result
 	brief   bool // print the verdict without its explanation
@@ -329,8 +313,7 @@ type report struct {
 	certificate  certificate
 	against      *molly.Program // nil without --against
 
-	announced       bool   // the headline is printed already
-	earlierHeadline string // see [verifyFlags.announcingProof]
+	announced bool // the headline is printed already
 }
 
 // code returns the exit code.

@@ -46,9 +46,8 @@ func (r *report) print(ctx context.Context) (err error) {
 		r.Show(dedalus.Diagnostics{text.Unknown(r.Subject(), r.Program.Program, r.verdict.Reason)})
 	}
 	// A CI system that reads only the findings must see an error whenever the result is not a pass.
-	reported := found.HasErrors() || (r.verdict.Vacuous && r.strict)
-	if why := r.verdict.Inconclusive(); why != "" && !reported {
-		r.Show(dedalus.Diagnostics{text.Inconclusive(r.Subject(), r.Program.Program, why)})
+	if r.verdict.Inconclusive() != "" && !found.HasErrors() {
+		r.Show(dedalus.Diagnostics{text.Inconclusive(r.Subject(), r.Program.Program, r.verdict.Grounds())})
 	}
 	return nil
 }
@@ -70,7 +69,7 @@ func (r *report) counterexample(ctx context.Context, f verify.Finding) sarif.Fin
 
 // vacuous returns the diagnostic for a vacuous verdict.
 func (r *report) vacuous() dedalus.Diagnostic {
-	return text.Vacuous(r.Subject(), r.Program.Program, r.strict)
+	return text.Vacuous(r.Subject(), r.Program.Program)
 }
 
 func (r *report) json(ctx context.Context) error {
@@ -126,10 +125,6 @@ func (r *report) text(ctx context.Context) error {
 // verdictText prints the verdict. Its headline reaches the user before the cause of a counterexample is
 // computed, and before the search beyond the given bounds.
 func (r *report) verdictText(ctx context.Context) error {
-	if r.earlierHeadline != "" {
-		headline, _ := r.render(text.Explained{})
-		r.announced = headline == r.earlierHeadline
-	}
 	explains := !r.brief && len(r.verdict.Findings) > 0
 	if (explains || r.mayProveMore()) && r.Output.Format == cli.Text {
 		headline, _ := r.render(text.Explained{})
@@ -143,7 +138,7 @@ func (r *report) verdictText(ctx context.Context) error {
 		}
 	}
 	if r.mayProveMore() {
-		r.outcome.Further = r.further(ctx)
+		r.further(ctx)
 	}
 	why, err := r.explained(ctx)
 	if err != nil {

@@ -51,11 +51,11 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 	return p.InOrder(slices.Concat(p.Unignored(found), unused)), err
 }
 
-// evaluatedCodes are the findings that require evaluation; commandCodes are warnings about how a
-// command was invoked.
+// evaluatedCodes are the findings that require evaluation; commandCodes are warnings that other commands
+// can give although lint does not.
 var (
-	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "no-return", "racing-updates", "silent-node", "unreachable", "vacuous", "wide-excuse"}
-	commandCodes   = []string{"inferred-nodes", "second-opinion", "stale-figure", "two-headers"}
+	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "no-return", "racing-updates", "silent-node", "unreachable", "wide-excuse"}
+	commandCodes   = []string{"inferred-nodes", "second-opinion", "stale-figure", "two-headers", "unfinished", "vacuous"}
 )
 
 // evaluate runs the dynamic checks, and reports whether they covered all executions.
@@ -139,10 +139,9 @@ func (l *linter) warned(list []verify.Warning) {
 		if w.Node != "" && silent == len(l.setting.Nodes) {
 			continue // the program sends nothing: intended, or reported for a rule
 		}
-		d := dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: l.program.Line(w.Pos), Width: 1}
+		d := w.Diagnostic(l.program)
 		switch {
 		case w.Hint != "":
-			d.Hint = w.Hint
 		case w.Node != "" && l.setting.Inferred:
 			d.Hint = "it was inferred as a node from the first column of a fact; list the nodes in the directive"
 		case w.Node == "" && l.setting.Inferred:

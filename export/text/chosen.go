@@ -43,6 +43,19 @@ func (f *Further) Command(s Subject) string {
 // Proves reports whether the search, which may be nil, has proved the invariants for longer runs.
 func (f *Further) Proves() bool { return f != nil && f.Err == nil && decide.ProofOf(f.Answer) != nil }
 
+// Fails reports whether the search, which may be nil, has found a counterexample or an error.
+func (f *Further) Fails() bool {
+	return f != nil && (f.Err != nil || (f.Verdict != nil && f.Verdict.Kind == verify.Counterexample))
+}
+
+// Place returns how the search differs from the user's problem.
+func (f *Further) Place() string {
+	if f.Grown != nil {
+		return "with " + f.Grown.Assumption
+	}
+	return "beyond these bounds"
+}
+
 // theorem states that proof.
 func (f *Further) theorem() string {
 	text := decide.ClaimOf(f.Answer).Sentence("a further search proves that it")
@@ -55,10 +68,7 @@ func (f *Further) theorem() string {
 // LookedFurther prints the note that follows a certified verdict.
 func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	p := &printer{Style: style, w: w}
-	beyond := "beyond these bounds"
-	if f.Grown != nil {
-		beyond = "with " + f.Grown.Assumption
-	}
+	beyond := f.Place()
 	notes := []scope.Statement{{Command: f.Command(s)}}
 	switch note := &notes[0]; {
 	case f.Err != nil:

@@ -49,11 +49,13 @@ func Warned(warnings dedalus.Diagnostics, p *dedalus.Program, s dedalus.Setting,
 	}
 	static := warnings
 	for _, w := range list {
-		if w.Code == "no-node" && slices.ContainsFunc(static, func(d dedalus.Diagnostic) bool { return d.Code == w.Code && d.Pos == w.Pos }) {
+		isKnown := func(d dedalus.Diagnostic) bool {
+			return d.Code == w.Code && d.Pos == w.Pos && (w.Code == "no-node" || d.Message == w.Text)
+		}
+		if slices.ContainsFunc(static, isKnown) {
 			continue
 		}
-		d := dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: p.Line(w.Pos), Width: 1}
-		d.Hint = w.Hint
+		d := w.Diagnostic(p)
 		switch {
 		case w.Node != "":
 			d.Hint = leaveOut

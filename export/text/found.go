@@ -15,7 +15,7 @@ import (
 // The codes of diagnostics about a verdict.
 const (
 	CodeCounterexample = "counterexample"
-	CodeVacuous        = "vacuous"
+	CodeVacuous        = verify.CodeVacuous
 	CodeUndecided      = "undecided"
 	CodeExpectation    = "expectation"
 	CodeChanged        = "changed"
@@ -51,14 +51,11 @@ func Found(s Subject, p *dedalus.Program, f verify.Finding) dedalus.Diagnostic {
 }
 
 // Vacuous returns the diagnostic for a vacuous verdict.
-func Vacuous(s Subject, p *dedalus.Program, strict bool) dedalus.Diagnostic {
+func Vacuous(s Subject, p *dedalus.Program) dedalus.Diagnostic {
 	d := dedalus.Diagnostic{
 		Severity: dedalus.Warning, Code: CodeVacuous, Width: 1,
-		Message: "certified under " + s.Spec.String() + ", but vacuously: " + s.Outcomes.DescribeVacuous(s.Program),
+		Message: "the invariant is vacuous under " + s.Spec.String() + ": " + s.Outcomes.DescribeVacuous(s.Program),
 		Hint:    "increase EOT, allow more faults, or inspect the run: " + s.Command("run", nil),
-	}
-	if strict {
-		d.Severity = dedalus.Error
 	}
 	at := Settled(s, p)
 	if s.Program.HasInvariant() {
@@ -72,11 +69,14 @@ func Vacuous(s Subject, p *dedalus.Program, strict bool) dedalus.Diagnostic {
 }
 
 // Inconclusive returns the diagnostic for a certified verdict that does not count as a pass.
-func Inconclusive(s Subject, p *dedalus.Program, why string) dedalus.Diagnostic {
+func Inconclusive(s Subject, p *dedalus.Program, g verify.Grounds) dedalus.Diagnostic {
 	at := Settled(s, p)
+	if doubt := g.Doubt(); doubt != nil && doubt.Pos.IsValid() {
+		at = doubt.Pos
+	}
 	return dedalus.Diagnostic{
 		Severity: dedalus.Error, Code: "inconclusive", Width: 1, Pos: at, Line: p.Line(at),
-		Message: "no violation was found under " + s.Spec.String() + ", but " + why,
+		Message: "no violation was found under " + s.Spec.String() + ", but " + g.Describe(),
 	}
 }
 

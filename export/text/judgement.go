@@ -49,8 +49,8 @@ func next(a, b *[]eval.History) (tuple []datalog.Value, inA, inB bool) {
 func (r *runText) judgement(x *verify.Judged) {
 	switch {
 	case len(x.Violated) > 0:
-	case r.Unchecked != "":
-		r.printf("\nno violation in this run, but %s\n", r.Paint(Doubt, r.Unchecked))
+	case r.Doubts != nil && !r.Program.JudgesPersistence():
+		r.printf("\nno violation in this run, but %s\n", r.Paint(Doubt, r.Doubts[0].Reason()))
 		return
 	case r.Unfinished:
 		r.printf("\nno violation until time %d, but %s\n", r.Spec.EOT, r.Paint(Doubt, "a longer run may have one"))

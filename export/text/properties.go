@@ -62,24 +62,6 @@ func statusDetail(r Search, q verify.PropertyVerdict) string {
 	return ""
 }
 
-// StrictVacuous precedes a warning that makes a result inconclusive.
-const StrictVacuous = verify.StrictVacuous
-
-// StrictNoEffect precedes a warning about a rule that makes a result inconclusive.
-const StrictNoEffect = verify.StrictNoEffect
-
-// Inconclusive is [verify.Verdict.Inconclusive] for a check that is strict if r.Strict is set.
-func (r Search) Inconclusive() string { return r.graded().Inconclusive() }
-
-// graded returns the verdict with the strictness of the search.
-func (r Search) graded() *verify.Verdict {
-	v := *r.Verdict
-	if r.Strict && v.Strictness == nil {
-		v.Strictness = &verify.Strictness{NoEffect: r.NoEffect, DeadInvariant: r.DeadInvariant}
-	}
-	return &v
-}
-
 // PropertyFindings reports the vacuous invariants and unreached claims of a certified program.
 func PropertyFindings(p *dedalus.Program, r Search) (list dedalus.Diagnostics) {
 	for _, q := range r.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
@@ -88,7 +70,7 @@ func PropertyFindings(p *dedalus.Program, r Search) (list dedalus.Diagnostics) {
 		}
 		d := dedalus.Warned(CodeVacuous, "%s", q.Describe())
 		d.Pos, d.Line = q.ReasonPos, p.Line(q.ReasonPos)
-		if r.Strict || q.Status == verify.StatusUnreached {
+		if q.Status == verify.StatusUnreached {
 			d.Severity = dedalus.Error
 		}
 		list = append(list, d)

@@ -25,8 +25,8 @@ type Subject struct {
 	// Own holds the settings of the program's directive, which command lines must override.
 	Own dedalus.Settings
 
-	Selected  []string // the names given with --invariant
-	Unchecked string   // see [dedalus.Program.Unchecked]
+	Selected []string      // the names given with --invariant
+	Doubts   verify.Doubts // at least those of the source alone
 	// Unfinished means that EOT was chosen for a run that could not be followed to its end.
 	Unfinished bool
 }

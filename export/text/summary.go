@@ -1,7 +1,6 @@
 package text
 
 import (
-	"io"
 	"slices"
 	"strings"
 
@@ -16,11 +15,11 @@ import (
 // topicWidth is the indent of the statements of a row.
 const topicWidth = len(scope.Exclusion + "  ")
 
-// summarized returns the subject of a summary, given a warning that may hide a violation.
-func (s Subject) summarized(doubt string) summary.Subject {
+// summarized returns the subject of a summary.
+func (s Subject) summarized() summary.Subject {
 	isRole := func(definition string) bool { return strings.HasPrefix(definition, dedalus.RolePrefix) }
 	return summary.Subject{
-		Name: s.Name(), Program: s.Program, Outcomes: s.Outcomes, Doubt: doubt, Prove: s.ClaimCommand,
+		Name: s.Name(), Program: s.Program, Outcomes: s.Outcomes, Prove: s.ClaimCommand,
 		HasSizes: slices.ContainsFunc(s.Define, isRole),
 		Run: func(spec failure.Spec, faults failure.Scenario) string {
 			under := s
@@ -122,13 +121,4 @@ func (p *printer) label(l summary.Label) string {
 		return p.Paint(Bad, string(l))
 	}
 	return p.Paint(Doubt, string(l))
-}
-
-// LateDoubt qualifies a pass with a warning that was found after the verdict was printed.
-func LateDoubt(w io.Writer, style Style, warning string) error {
-	p := &printer{Style: style, w: w}
-	if warning != "" {
-		p.note(scope.Statement{Text: summary.Doubt(warning)})
-	}
-	return p.err
 }

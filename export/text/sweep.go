@@ -45,7 +45,7 @@ func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) 
 
 // isChecked reports whether a spec has an invariant that a pass certifies.
 func (s Subject) isChecked() bool {
-	return s.Unchecked == "" && (s.Program == nil || !s.Program.OnlyClaims())
+	return s.Doubts == nil && (s.Program == nil || !s.Program.OnlyClaims())
 }
 
 // SweepTitle prints the range of a sweep. It uses only MaxEOT, MinCrashes and MaxCrashes of the

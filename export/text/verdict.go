@@ -22,11 +22,6 @@ type Search struct {
 	Options verify.Options // only Seed, All and Group are used
 	Err     error          // the error that ended the search early; verify.ErrNegationIgnored gets its own text
 	Elapsed time.Duration
-	Strict  bool   // a vacuous certificate counts as inconclusive
-	Doubt   string // see [dedalus.Diagnostics.Doubt]
-
-	DeadInvariant string // see [dedalus.Diagnostics.DeadInvariant]
-	NoEffect      string // see [dedalus.Diagnostics.NoEffect]
 
 	Choice *decide.Answer // nil unless Molly chose the bounds
 	// Further, if set, has looked beyond the given bounds. If it has a proof, [Verdict] prints that, and
@@ -42,7 +37,7 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 		p.counterexample(s, r, why)
 		return p.err
 	}
-	sum := summary.OfVerdict(s.summarized(r.Doubt), r.graded(), r.Choice, r.Err)
+	sum := summary.OfVerdict(s.summarized(), r.Verdict, r.Choice, r.Err)
 	if r.Choice == nil {
 		sum.Add(scope.Details, "%s", effort(r))
 	} else {

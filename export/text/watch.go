@@ -63,7 +63,7 @@ func (p *printer) standing(v *verify.Verdict, proof string) string {
 	case v.Grade() == verify.GradePass:
 		return fmt.Sprintf("%s under %v", p.Paint(Good, "certified"), spec)
 	}
-	return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, string(v.Kind)), spec, v.Reason)
+	return fmt.Sprintf("%s under %v: %s", p.Paint(Doubt, "inconclusive"), spec, v.Reason)
 }
 
 // Watching prints the watched files.

@@ -55,7 +55,7 @@ type Suggestion struct {
 func NewRepair(r *repair.Result) Repair {
 	v := r.Verdict
 	out := Repair{
-		Schema: Schema, Spec: NewSpec(v.Spec, v.Nodes), Verdict: v.Kind, Inconclusive: r.Inconclusive(), Complete: r.Complete,
+		Schema: Schema, Spec: NewSpec(v.Spec, v.Nodes), Verdict: v.Stated(), Inconclusive: r.Inconclusive(), Complete: r.Complete,
 		Messages: r.Messages, Suggestions: []Suggestion{}, Tried: r.Tried, Rejected: map[string]int{}, Warnings: []Diagnostic{},
 		InputRuns: r.InputRuns, InputMessages: r.InputMessages,
 	}

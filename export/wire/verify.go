@@ -14,7 +14,7 @@ import (
 // before it.
 type Verify struct {
 	Schema  int         `json:"schema"`
-	Verdict verify.Kind `json:"verdict"` // the answer; never certified with --negation ignore
+	Verdict verify.Kind `json:"verdict"` // the answer; certified only for a pass
 	// why the result is not a pass although no violation was found
 	Inconclusive string `json:"inconclusive,omitempty"`
 	OnlyClaims   bool   `json:"only_claims,omitempty"` // claims were checked, but no invariant
@@ -161,7 +161,7 @@ type Unseen struct {
 // digits formats large numbers, as (*big.Int).String does.
 func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits func(*big.Int) string) Verify {
 	out := Verify{
-		Schema: Schema, Verdict: v.Kind, Reason: v.Reason, Spec: NewSpec(v.Spec, v.Nodes), Strategy: v.Strategy,
+		Schema: Schema, Verdict: v.Stated(), Reason: v.Reason, Spec: NewSpec(v.Spec, v.Nodes), Strategy: v.Strategy,
 		Executions: v.Executions, MinimizationExecutions: v.MinimizationExecutions,
 		Scenarios: "unknown", Simulated: newSimulated(v.Simulated), Combinations: "unknown",
 		JudgedAt: judgedAt(p), Unseen: newUnseen(p, v.Unseen), Owed: newOwed(v.Vacuous, v.Owed.First), Complete: v.Complete,

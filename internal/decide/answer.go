@@ -151,8 +151,7 @@ type Answer struct {
 
 	spent       meter.Work // by Decide
 	graded      evidence
-	recovery    RecoverySearch // the one that a proof got
-	recoveryCut bool           // the effort has ended it
+	recoveryCut bool // the effort has ended the search of a proof for its recovery time
 	coverage    Coverage
 	onlySampled bool               // see SkippedDeepening
 	obstacles   obstacle.Set       // to a proof; NoProof and NoSteps word two of them

@@ -53,7 +53,7 @@ func TestTheAuditRejectsBoundsThatHideAViolation(t *testing.T) {
 		s.known.proof = nil
 		s.known.certify(&verify.Verdict{Kind: verify.Certified})
 		s.audit(t.Context())
-		if b, _ := grade(s.problem.Problem, s.known.evidence, false); b != byRandom {
+		if b, _ := grade(s.problem.Problem, s.known.evidence); b != byRandom {
 			t.Errorf("got the basis %d, want a counterexample of\n%s", b, spec)
 		}
 	}

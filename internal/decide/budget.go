@@ -78,9 +78,6 @@ func WarningsWork(a *Answer, effort int) meter.Work {
 	return min(b.effort/warningsPart, b.left())
 }
 
-// BriefWarningsWork replaces [WarningsWork] after a proof in watch, and for each size of --sizes.
-const BriefWarningsWork = DefaultEffort * meter.Second / briefPart
-
 // OneMoreNodeWork returns the work for the search with one more node that follows a pass.
 func OneMoreNodeWork(a *Answer) meter.Work { return workOf(a.Effort) / sparePart }
 

@@ -58,7 +58,7 @@ func (s *scheduler) searchWitnesses(ctx context.Context) {
 
 // unreachedClaims names the claims that an answer without a proof or a counterexample leaves open.
 func (s *scheduler) unreachedClaims() (names []string) {
-	switch b, _ := grade(s.problem.asked, s.known.evidence, false); {
+	switch b, _ := grade(s.problem.asked, s.known.evidence); {
 	case b == byBounds:
 		for _, q := range s.known.largest().PropertiesWith(verify.StatusUnreached) {
 			names = append(names, q.Name)

@@ -111,7 +111,6 @@ func (c *conclusion) answer(effort int) *Answer {
 	default:
 		a.Proof = known.proof
 	}
-	a.recovery = c.turns.prover.recovery
 	a.recoveryCut = known.proof != nil && c.turns.prover.recoveryCut
 	if c.starved() {
 		a.SuggestedEffort = min(5*effort, MaxEffort)
@@ -125,7 +124,7 @@ func (c *conclusion) answer(effort int) *Answer {
 	a.graded = known.evidence
 	a.onlySampled = !c.turns.plan.has(wholeDeepening)
 	if a.Verdict != nil {
-		Apply(&a, a.Verdict)
+		a.qualify()
 	}
 	if c.sampledOnly {
 		a.Verdict.Simulated = &a.Simulated

@@ -13,8 +13,8 @@
 //
 //   - Iterative deepening is the exact search under growing bounds (deepening.go). It has the first turn,
 //     and finds the bugs of small specs that need only a few rounds. If no search finds a proof or a
-//     counterexample, the verdict is "certified" for the largest bounds that it has finished, provided that
-//     they exercise every property. In a full-size spec it gets no further than about ten rounds.
+//     counterexample, the answer is inconclusive, and has the largest bounds that it has finished.
+//     In a full-size spec it gets no further than about ten rounds.
 //   - The proof is that of package prove (proof.go). Only it gives the verdict "proved". It has turns of its own.
 //     Interleaved steps win if the network is asynchronous and nodes have queues. The circuit wins for other specs
 //     with up to some hundred possible tuples. Lemmas win for larger ones, but give no recovery time.

@@ -42,7 +42,7 @@ func (s *scheduler) probeBriefly(ctx context.Context, work meter.Work) (*Answer,
 	s.race(ctx, work, notePlan)
 	s.resolve(ctx)
 	c := newConclusion(s)
-	switch b, _ := grade(s.problem.asked, s.known.evidence, false); {
+	switch b, _ := grade(s.problem.asked, s.known.evidence); {
 	case b == byExact:
 		c.Verdict = s.known.found
 	case b == byRandom && s.known.err == nil:

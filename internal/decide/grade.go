@@ -13,7 +13,7 @@ import (
 	"molly/verify/prove"
 )
 
-// This file turns evidence into an answer. Nothing else sets [verify.Verdict.Insufficient].
+// This file turns evidence into an answer.
 
 // evidence is what the searches have learned. Each verdict and proof in it has the status of every
 // invariant, and a witness of each claim that is reached.
@@ -82,7 +82,7 @@ func because(format string, args ...any) reason {
 
 // ShortfallOf returns why an answer is no pass, although it has no violation.
 func ShortfallOf(a *Answer) Shortfall {
-	b, why := grade(a.Asked, a.graded, false)
+	b, why := grade(a.Asked, a.graded)
 	if b == noBasis && a.graded.narrowed != everything {
 		return Postponed
 	}
@@ -98,10 +98,10 @@ func CoversFaults(a *Answer) bool {
 
 // grade returns the strongest evidence and, if that has no violation but is no pass either, the reason.
 // It is a pure function. The statuses of the properties decide the rest, in [verify.Verdict.Grade].
-func grade(p Problem, e evidence, strict bool) (b basis, why reason) {
+func grade(p Problem, e evidence) (b basis, why reason) {
 	switch {
 	case e.answered:
-		return byGiven, reason{} // the user has chosen the bounds, so even a vacuous pass stands
+		return byGiven, reason{}
 	case e.found != nil:
 		return byExact, reason{}
 	case e.proof != nil: // it shows that every violation at an early EOT clears
@@ -113,24 +113,13 @@ func grade(p Problem, e evidence, strict bool) (b basis, why reason) {
 	case !e.passes():
 		return noBasis, reason{}
 	}
-	why = shortcoming(p, e)
-	if why.kind == NoShortfall && strict {
-		why = because("--strict requires a proof unless EOT and EFF are set")
-	}
-	return byBounds, why
+	return byBounds, shortcoming(p, e)
 }
 
-// vacuityOf returns why a proof is no pass, or the zero reason.
+// vacuityOf returns the shortfall of a proof. It has no text, because package doubt reports a vacuous invariant.
 func vacuityOf(p Problem, proof *prove.Result) reason {
-	exercised := func(q prove.Property) bool {
-		return q.Kind != datalog.SometimesProperty && q.Reached && q.Trivial == nil
-	}
-	switch {
-	case p.Program.OnlyClaims():
-	case !slices.ContainsFunc(proof.Properties, exercised):
-		return because("every invariant is vacuous under all bounds")
-	case len(proof.Vacuous()) > 0:
-		return because("an invariant is vacuous under all bounds")
+	if !p.Program.OnlyClaims() && len(proof.Vacuous()) > 0 {
+		return reason{kind: otherShortfall}
 	}
 	return reason{}
 }
@@ -195,8 +184,10 @@ func exercises(v *verify.Verdict) bool {
 	return !v.Vacuous && len(v.PropertiesWith(verify.StatusHolds, verify.StatusReached)) == len(v.Properties)
 }
 
-// Apply grades a copy of the answer's verdict. A strict check has set its Strictness.
-func Apply(a *Answer, v *verify.Verdict) {
-	_, why := grade(a.Asked, a.graded, v.Strictness != nil)
-	v.Insufficient = why.text
+// qualify records why the verdict is no pass, as far as that depends on the bounds.
+func (a *Answer) qualify() {
+	b, why := grade(a.Asked, a.graded)
+	a.Verdict.Insufficient = why.text
+	// A witness of each claim is a complete answer, whatever the bounds.
+	a.Verdict.Unproved = b == byBounds && a.Asked.open() && !a.Verdict.OnlyClaims
 }

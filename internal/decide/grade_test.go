@@ -42,7 +42,7 @@ func proofOf(exercised ...bool) *prove.Result {
 // exitCode returns the exit code of molly verify for the evidence.
 func exitCode(p Problem, e evidence, strictness *verify.Strictness) int {
 	v := verify.Verdict{Kind: verify.Unknown}
-	switch b, _ := grade(p, e, false); b {
+	switch b, _ := grade(p, e); b {
 	case byGiven:
 		v = *e.bounded
 	case byExact, byRandom:
@@ -108,7 +108,7 @@ func TestGrade(t *testing.T) {
 		{"refuted by the proof", evidence{certified: growing(holds), refuted: true}, byBounds, 3, 3, "postpone"},
 		{"narrowed", evidence{certified: growing(holds), narrowed: earlyInputs}, noBasis, 3, 3, ""},
 	} {
-		b, why := grade(*p, c.evidence, false)
+		b, why := grade(*p, c.evidence)
 		reason := why.text
 		if b != c.basis || !strings.Contains(reason, c.reason) || (c.reason == "" && reason != "") {
 			t.Errorf("%s: got the basis %d and %q, want %d and %q", c.name, b, reason, c.basis, c.reason)
@@ -139,7 +139,7 @@ func TestBoundsMustReachTheTimesOfTheRules(t *testing.T) {
 			t.Fatal(err)
 		}
 		e := evidence{certified: []*verify.Verdict{certifiedAt(c.eot, c.eot, verify.StatusHolds)}}
-		if _, got := grade(*p, e, false); got.text != c.want {
+		if _, got := grade(*p, e); got.text != c.want {
 			t.Errorf("grade of EOT %d, given %v: got %q, want %q", c.eot, c.given, got.text, c.want)
 		}
 	}

@@ -20,16 +20,12 @@ const (
 	FullRecovery  RecoverySearch = iota // the rest of the effort
 	BriefRecovery                       // a sixteenth of the effort
 	SkipRecovery                        // for a caller that ignores the recovery time
-	// TrialRecovery is for a caller that then repeats the search with FullRecovery; see [NeedsFullRecovery]. It is
-	// BriefRecovery after a quick proof. After a slower one it is FullRecovery, because two searches would exceed
-	// the budget of one.
-	TrialRecovery
 )
 
 // work returns the most that the search gets of an effort.
 func (r RecoverySearch) work(effort meter.Work) meter.Work {
 	switch r {
-	case BriefRecovery, TrialRecovery:
+	case BriefRecovery:
 		return effort / briefPart
 	case SkipRecovery:
 		return 0
@@ -57,12 +53,6 @@ func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Optio
 	r, err := prove.Prove(proving, p, o)
 	minimizeWitnesses(ctx, p, r, work)
 	return r, err
-}
-
-// NeedsFullRecovery reports whether the search of a proof for its least recovery time has ended earlier than it
-// would with [FullRecovery].
-func NeedsFullRecovery(a *Answer) bool {
-	return a != nil && a.recoveryCut && a.recovery != FullRecovery
 }
 
 // RecoveryUnfinished reports whether a proof lacks its recovery time only because the effort has ended that search.

@@ -147,8 +147,7 @@ func (s *scheduler) forecast(share func() meter.Work) func() forecast {
 func (s *scheduler) limitToRecovery() {
 	// A bounded search may have to witness a claim within the given bound.
 	needsWitness := !s.problem.OpenEFF && s.problem.Program.Claims() != nil
-	unrepeatable := s.prover.recovery == TrialRecovery && s.budget.spent > s.budget.effort/briefPart
-	if needsWitness || unrepeatable {
+	if needsWitness {
 		s.prover.recovery = FullRecovery
 	}
 	s.budget.turns.Lower(s.prover.recovery.work(s.budget.effort))

@@ -40,14 +40,14 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 	ctx, cancel := meter.WithLimit(parent, c.budget.effort)
 	defer cancel()
 	var modest *verify.Verdict
-	b, why := grade(c.problem.asked, c.known.evidence, false)
+	b, why := grade(c.problem.asked, c.known.evidence)
 	holds := b == byProof || b == byBounds
 	if o.Modest && holds && why.kind == NoShortfall {
 		modest = c.modestVerdict(ctx, o)
 		c.turns.resolve(parent) // its searches can see a violation too
 	}
 	c.known.interrupt(context.Cause(parent))
-	b, _ = grade(c.problem.asked, c.known.evidence, false)
+	b, _ = grade(c.problem.asked, c.known.evidence)
 	// The coverage comes first, because listing the inputs for the verdict can use up the work that is left.
 	assessed := (b == byBounds || b == byUnresolved || b == noBasis) && c.problem.open() && c.turns.plan.has(coverageSearch)
 	if assessed {
@@ -129,7 +129,7 @@ func (c *conclusion) restsOnRandomRuns() bool {
 	limit := c.known.limit
 	needsTime := errors.Is(limit, errEndsEarly) || errors.Is(limit, errPostponed)
 	tooHard := !c.turns.deepening.atLast && limit != nil && !needsTime
-	b, why := grade(c.problem.asked, c.known.evidence, false)
+	b, why := grade(c.problem.asked, c.known.evidence)
 	noPass := b == noBasis || (b == byBounds && (why.kind != NoShortfall || c.Verdict.ClaimsFail()))
 	return b == byRandom || (tooHard && noPass)
 }

@@ -14,6 +14,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/doubt"
 	"molly/internal/spec/implies"
 	"molly/verify"
 )
@@ -39,17 +40,24 @@ type Options struct {
 	// Progress, if set, is called when a row starts or ends, by one goroutine at a time.
 	Progress func(done, total int, running []string)
 
-	known       *decide.Answer // see [After]
-	ownBreaks   bool           // see [AfterBreak]
-	onBreak     func(*Row)     // see [OnBreak]
-	slowOwnWork meter.Work     // replaces the constant in tests
-	rowWork     meter.Work     // likewise
+	known       *decide.Answer  // see [After]
+	open        *decide.Problem // see [Asked]
+	ownBreaks   bool            // see [AfterBreak]
+	onBreak     func(*Row)      // see [OnBreak]
+	slowOwnWork meter.Work      // replaces the constant in tests
+	rowWork     meter.Work      // likewise
 }
 
 // After returns options that reuse the pass with which the bounds of the own model were chosen,
 // or the sampled runs of a large spec.
 func After(pass decide.Answer, o Options) Options {
 	o.known = &pass
+	return o
+}
+
+// Asked returns options for a problem whose bounds Molly has chosen. It is nil if the user has given them.
+func Asked(open *decide.Problem, o Options) Options {
+	o.open = open
 	return o
 }
 
@@ -89,7 +97,8 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 	}
 	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o}
 	a.outcomes = search.Outcomes
-	a.large = large
+	a.large, a.needsProof = large, o.open != nil
+	a.Inconclusive = verify.DoubtsIn(source, source.Warnings()).Describe() // even if the own model breaks
 	a.samplingUnit = decide.SamplingEffort * max(o.Effort, 1)
 	a.source, a.search = source, search
 	a.list = assumptions(a.Spec, a.Nodes)
@@ -323,23 +332,26 @@ func (a *analysis) toleratedFaults() (list []assumption) {
 func (a *analysis) checkEvidence(ctx context.Context) error {
 	ctx, cancel := a.budget(ctx)
 	defer cancel()
-	v, err := a.ownVerdict(ctx)
+	o := a.search
+	o.Properties, o.Earliest = true, true
+	runs := decide.Given(a.Program, o)
+	v, err := a.ownVerdict(ctx, runs)
 	if err != nil {
 		a.Inconclusive = "the check for vacuity and unreachable claims ended early: " + describeError(ctx, err)
 		return fatal(err, a.Own())
 	}
-	v.CheckSource(a.source)
-	a.EndsEarly = v.Kind == verify.Counterexample
-	a.Inconclusive, a.Warnings = cmp.Or(v.Unchecked, v.Inconclusive()), v.Warnings
+	doubt.Check(ctx, a.source, runs, a.known, v)
+	a.EndsEarly, a.Warnings = v.Kind == verify.Counterexample, v.Warnings
+	if v.Kind == verify.Certified {
+		a.Inconclusive = v.Grounds().Describe()
+	}
 	return nil
 }
 
-// ownVerdict returns the verdict of verify under the own model.
-func (a *analysis) ownVerdict(ctx context.Context) (*verify.Verdict, error) {
+// ownVerdict returns the verdict of verify under the own model. The row itself shows whether that has a proof.
+func (a *analysis) ownVerdict(ctx context.Context, runs decide.Problem) (*verify.Verdict, error) {
 	if a.known != nil {
-		return a.known.Verdict, nil
+		return a.known.Verdict.UnderItsBounds(), nil
 	}
-	o := a.search
-	o.Properties, o.Earliest = true, true
-	return decide.Verify(ctx, decide.Given(a.Program, o))
+	return decide.Verify(ctx, runs)
 }

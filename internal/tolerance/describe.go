@@ -167,6 +167,8 @@ func (r *Result) DescribeViolation(row *Row) []string {
 func (r *Result) Notes() (list []string) {
 	if r.Inconclusive != "" {
 		list = append(list, "Inconclusive: "+r.Inconclusive+".")
+	} else if r.Unproved(r.Own()) {
+		list = append(list, "Inconclusive: the spec's failure model has no proof. To accept a bounded result, set --eot and --eff.")
 	}
 	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.sampled() }) {
 		list = append(list, "The spec is too large for a bounded search of each row. "+

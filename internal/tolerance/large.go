@@ -151,7 +151,7 @@ func (a *analysis) proveOwn(ctx context.Context) {
 		a.checkRows(ctx) // they now start from a model without faults
 	case proof != nil:
 		a.pool.runUnlisted(func() error { return a.checkEvidence(ctx) })
-		if a.known.Verdict.Grade().Passes() {
+		if a.Inconclusive == "" {
 			a.adoptProof(proof)
 		}
 	case scope != nil && slices.Equal(decide.NeverNames(a.Program), a.Safety):

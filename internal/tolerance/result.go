@@ -53,6 +53,7 @@ type Result struct {
 	Rows []Row
 	// Inconclusive is why verify does not count the own model as a pass although it holds, or "".
 	Inconclusive string
+	needsProof   bool             // the user has not given both bounds
 	Warnings     []verify.Warning // from the search under the own model
 	// EndsEarly means that the own model holds, but its EOT leaves too little time to recover.
 	EndsEarly bool
@@ -166,6 +167,9 @@ func (r *Row) Vacuous() (names []string) {
 	return names
 }
 
+// Unproved reports whether a row is only certified, although the user has asked for all bounds.
+func (r *Result) Unproved(row *Row) bool { return r.needsProof && row.Verdict == Certified }
+
 // Unmet returns why a row does not show that the spec tolerates its assumption, or "".
 func (r *Result) Unmet(row *Row) string {
 	switch {
@@ -183,6 +187,8 @@ func (r *Result) Unmet(row *Row) string {
 		return "is " + string(row.Verdict)
 	case r.allVacuous(row):
 		return "holds only vacuously"
+	case r.Unproved(row):
+		return "is not proved; to accept a bounded result, set --eot and --eff"
 	case row.Vacuous() != nil:
 		return "holds, but only vacuously for " + quoted(row.Vacuous())
 	case row.Idle != "":

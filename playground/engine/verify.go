@@ -35,7 +35,7 @@ type Verified struct {
 	Document wire.Verify `json:"document"`           // what it prints with --json
 	// Witnesses are the runs that reach the claims of a certified spec, if they need inputs or faults.
 	Witnesses []Found `json:"witnesses,omitempty"`
-	// Unproved qualifies a pass that holds only under the bounds that Molly chose.
+	// Unproved qualifies a result that holds only under the bounds that Molly chose.
 	Unproved string `json:"unproved,omitempty"`
 	// FurtherEffort is a value for Project.Effort that could improve the answer, or 0.
 	FurtherEffort int `json:"furtherEffort,omitempty"`
@@ -68,7 +68,7 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	out.Vacuous = r.Kind == verify.Certified && r.Grade() != verify.GradePass // the page must not show a clean pass
 	if a := r.Choice; a != nil {
 		out.FurtherEffort = a.SuggestedEffort
-		if decide.ProofOf(a) == nil && r.Grade().Passes() {
+		if r.Unproved && r.UnderItsBounds().Grade().Passes() {
 			out.Unproved = fmt.Sprintf("Not proved: the search ended at runs of %s, and a longer one may fail",
 				numeral.Count(decide.Largest(a).Spec.EOT, "round"))
 			if shallow := summary.Shallow(a); shallow != "" {

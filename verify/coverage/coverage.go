@@ -52,7 +52,6 @@ type analysis struct {
 // The errors are those of [verify.Verify]. If a limit ends the analysis, the result is partial.
 func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o Options) (*Result, error) {
 	if o.Large != nil {
-		o.Large.CheckSource(p)
 		r := &Result{Verdict: o.Large, TooLarge: true}
 		a := &analysis{Options: o, Result: r, ctx: ctx, source: mutate.Parse(p)}
 		return r, a.invent(search)
@@ -61,7 +60,6 @@ func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o O
 	if v == nil {
 		return nil, err
 	}
-	v.CheckSource(p)
 	a := &analysis{Options: o, Result: &Result{Verdict: v}, ctx: ctx}
 	if v.Kind != verify.Certified {
 		a.Complete = err == nil

@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/decide"
+	"molly/internal/doubt"
 	"molly/verify"
 )
 
@@ -30,14 +31,6 @@ func (o Outcome) String() string {
 	return string(o.Verdict)
 }
 
-// Unchecked returns why a certified or proved outcome of p does not count as a pass, or "".
-func (o Outcome) Unchecked(p *dedalus.Program) string {
-	if o.Verdict != Certified && o.Verdict != Proved {
-		return ""
-	}
-	return p.Unchecked()
-}
-
 // Check runs the expectation's search. It returns the outcome and a description of any mismatch, or
 // "". Errors are runtime errors, internal errors or the context's; an exceeded size limit is
 // reported as a mismatch.
@@ -48,13 +41,13 @@ func (e Expectation) Check(ctx context.Context, p *datalog.Program) (found Outco
 	if e.Unbounded() {
 		_, found, difference, err = e.prove(ctx, p)
 	} else {
-		_, found, difference, err = e.search(ctx, p, false)
+		_, found, difference, err = e.search(ctx, p)
 	}
 	return found, difference, err
 }
 
-// CheckSource is like Check, but a certified or proved outcome is also a mismatch if a mistake in
-// the source disables a property.
+// CheckSource is like Check, but a certified or proved outcome is also a mismatch if it is no
+// pass, because the source has a doubt.
 func (e Expectation) CheckSource(ctx context.Context, p *dedalus.Program) (found Outcome, difference string, err error) {
 	if e.Unbounded() {
 		_, found, difference, err = e.proveSource(ctx, p)
@@ -81,30 +74,22 @@ func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Prog
 func (e Expectation) searchSource(ctx context.Context, p *dedalus.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
 	p = e.Program(p)
 	e.source = p
-	// A misspelled node matters only if it makes an invariant vacuous, so decide each invariant.
-	v, found, difference, err = e.search(ctx, p.Datalog(), p.MisspelledNode(e.Nodes) != "")
-	if v == nil {
-		return nil, found, difference, err
-	}
-	v.CheckSource(p)
-	if difference == "" && found.Verdict == Certified {
-		difference = v.Inconclusive()
-	}
-	return v, found, difference, err
+	return e.search(ctx, p.Datalog())
 }
 
-// search is like Check but also returns the verdict, if any. With properties, it decides each
-// invariant of a program that is expected to hold.
-func (e Expectation) search(ctx context.Context, p *datalog.Program, properties bool) (v *verify.Verdict, found Outcome, difference string, err error) {
+// search is like Check but also returns the verdict, if any.
+func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
+	var answer *decide.Answer
 	if e.openEOT || e.openEFF {
-		v, difference, err = e.choose(ctx, p)
-		if v == nil {
+		answer, difference, err = e.choose(ctx, p)
+		if answer == nil {
 			return nil, found, difference, err
 		}
+		v = answer.Verdict.UnderItsBounds() // the expectation asks for no proof
 	}
 	problem := decide.Given(p, verify.Options{Spec: e.Spec, Nodes: e.Nodes, Solver: solver.CDCL})
 	if v == nil {
-		problem.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
+		problem.Properties = e.Verdict == Certified || (e.Verdict != Counterexample && len(p.Claims()) > 0)
 		problem.Effort = e.effort
 		problem.Earliest = len(e.Faults) == 0 && !e.allRounds
 		v, err = decide.Verify(ctx, problem)
@@ -113,13 +98,19 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 		difference, err = tooLarge(err)
 		return nil, found, difference, err
 	}
-	if v.Kind == verify.Certified && len(v.PropertiesWith(verify.StatusUndecided)) > 0 && ctx.Err() != nil {
+	if e.source != nil && e.Verdict == Certified {
+		doubt.Check(ctx, e.source, problem, answer, v)
+	}
+	if v.Kind == verify.Certified && ctx.Err() != nil { // the checks for doubts may be unfinished
 		return nil, found, "", context.Cause(ctx)
 	}
-	if e.acceptsTrivial && v.Trivial != nil {
-		v.Trivial, v.Vacuous = nil, v.Owed.Nothing()
-	}
 	found = outcome(v)
+	if e.source != nil && e.Verdict == Certified && v.Grade().Passes() { // a comment can accept a vacuous invariant
+		return v, Outcome{Verdict: Certified}, "", nil
+	}
+	if mistake := v.Doubts.Mistake(); mistake != nil {
+		return v, found, mistake.Describe(), nil
+	}
 	if unreached := v.PropertiesWith(verify.StatusUnreached); len(unreached) > 0 && found.Verdict == Vacuous && e.Verdict == Certified {
 		return v, found, unreached[0].Describe(), nil
 	}
@@ -131,7 +122,7 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 		return v, found, fmt.Sprintf("expected %s, found %s", e.Verdict, found), nil
 	}
 	if found.Verdict == Certified {
-		return v, found, v.Insufficient, nil
+		return v, found, v.Grounds().Describe(), nil
 	}
 	if len(e.Faults) == 0 {
 		return v, found, "", nil

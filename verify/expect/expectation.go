@@ -55,7 +55,7 @@ type Expectation struct {
 	keepsRecovery    bool               // the caller reads or saves the recovery time of a proof
 	source           *dedalus.Program   // of the program that is being checked, if known
 	outgrown         bool               // a proof has replaced the expected vacuous result; see tooDeep
-	acceptsTrivial   bool               // under language version 1, a trivial invariant counts as certified
+
 }
 
 // Setting formats the failure model, and the nodes, roles and constants that the expectation sets.

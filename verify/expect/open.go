@@ -18,18 +18,18 @@ import (
 func (e Expectation) Open() (eot, eff bool) { return e.openEOT, e.openEFF }
 
 // choose decides an expectation with open bounds. It sets them so that they admit the expected faults.
-func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify.Verdict, difference string, err error) {
+func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (answer *decide.Answer, difference string, err error) {
 	problem := decide.Problem{Program: p, Options: verify.Options{Spec: e.Spec, Nodes: e.Nodes}, OpenEOT: e.openEOT, OpenEFF: e.openEFF}
 	problem.Source = e.source
 	how := decide.Options{Effort: e.effort}
 	if !e.keepsRecovery {
 		how.Recovery = decide.SkipRecovery
 	}
-	answer, err := decide.Decide(ctx, problem, how)
+	answer, err = decide.Decide(ctx, problem, how)
 	if err := cmp.Or(context.Cause(ctx), err); err != nil {
 		return nil, "", err
 	}
-	v = answer.Verdict
+	v := answer.Verdict
 	if v.Kind == verify.Unknown {
 		return nil, "no verdict: " + v.Reason + moreEffort(answer), nil
 	}
@@ -43,7 +43,7 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 	}
 	e.Spec = decide.RunBounds(answer)
 	if v.Kind != verify.Counterexample || len(e.Faults) == 0 {
-		return v, "", nil
+		return answer, "", nil
 	}
 	admitting, _ := decide.ForRun(ctx, problem, e.Faults, 0)
 	e.Faults = offered.Number(ctx, p, e.Nodes, admitting, e.Faults)
@@ -59,7 +59,7 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 		}
 		e.Spec.EOT = max(own.EOT, e.Spec.EFF) + recovery
 	}
-	return v, "", nil
+	return answer, "", nil
 }
 
 // boundedPart divides the effort to give about what bounded searches get beside a proof attempt.

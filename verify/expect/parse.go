@@ -192,7 +192,7 @@ func inputWord(text string, n int) int {
 func isArrow(word string) bool { return word == "→" || word == "->" }
 
 func (l *line) read(ctx context.Context, p *dedalus.Program, words []word) Expectation {
-	e := Expectation{Pos: l.comment.Pos, acceptsTrivial: p.Language() == 1}
+	e := Expectation{Pos: l.comment.Pos}
 	whole := word{strings.TrimSpace(l.comment.Text[l.start-len(keyword)-1:]), l.start - len(keyword) - 1}
 	arrow := slices.IndexFunc(words, func(w word) bool { return isArrow(w.text) })
 	if arrow < 0 {

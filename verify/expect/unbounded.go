@@ -13,6 +13,7 @@ import (
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/doubt"
 	"molly/verify/prove"
 )
 
@@ -108,6 +109,9 @@ func (e Expectation) runProof(ctx context.Context, p *datalog.Program) (*prove.R
 // prove is Check for an unbounded expectation.
 func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Result, found Outcome, difference string, err error) {
 	r, err = e.runProof(ctx, p)
+	if err == nil && e.source != nil && r.Verdict == prove.Proved {
+		doubt.CheckProof(ctx, e.source, r)
+	}
 	var detail string
 	switch {
 	case err != nil:
@@ -116,9 +120,11 @@ func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Re
 		return r, found, "no verdict: " + r.Reason, nil
 	case r.Verdict == prove.Counterexample:
 		found.Verdict, detail = Refuted, fmt.Sprintf("under %v%s", r.Witness.Spec, faultSuffix(r.Witness.Scenario))
+	case r.Doubts.Mistake() != nil:
+		return r, Outcome{Verdict: Proved}, r.Doubts.Mistake().Describe(), nil
 	case len(r.Unreachable()) > 0:
 		return r, found, "unreachable sometimes claims: " + strings.Join(r.Unreachable(), ", "), nil
-	case len(r.Vacuous()) > 0:
+	case len(r.Vacuous()) > 0 && (e.source == nil || r.Doubts != nil): // unless a comment accepts that
 		found.Verdict, detail = Vacuous, "("+strings.Join(r.Vacuous(), ", ")+")"
 	case r.Recovery == prove.UnknownRecovery:
 		found.Verdict, detail = Proved, "with an unknown recovery time"
@@ -156,10 +162,8 @@ func (e Expectation) Prove(ctx context.Context, p *dedalus.Program) (r *prove.Re
 // proveSource is like CheckSource but also returns the result of the proof.
 func (e Expectation) proveSource(ctx context.Context, p *dedalus.Program) (r *prove.Result, found Outcome, difference string, err error) {
 	p = e.Program(p)
+	e.source = p
 	r, found, difference, err = e.prove(ctx, p.Datalog())
-	if difference == "" && found.Verdict == Proved {
-		difference = r.Inconclusive(p, nil)
-	}
 	if err == nil && e.needsSettle(ctx, p, r) {
 		difference += "; it is proved if crashes stop too, as verify assumes: add settle=yes"
 	}
@@ -188,8 +192,7 @@ func (e Expectation) needsSettle(ctx context.Context, p *dedalus.Program, r *pro
 func (f *File) prove(ctx context.Context, r *Result) {
 	var proof *prove.Result
 	proof, r.Found, r.Difference, r.Err = r.proveSource(ctx, f.Program)
-	if f.Certificates != "" && r.Found.Verdict != "" && proof.Verdict == prove.Proved &&
-		proof.Inconclusive(r.Program(f.Program), nil) == "" && !f.Program.Datalog().OnlyClaims() {
+	if f.Certificates != "" && r.Found.Verdict != "" && proof.Grade().Passes() && !f.Program.Datalog().OnlyClaims() {
 		r.Certificate, r.Err = f.save(r.Expectation, proof.Certificate(r.Program(f.Program)).Bytes())
 	}
 }

@@ -1,24 +1,29 @@
 package prove
 
-import (
-	"molly/dedalus"
-	"molly/verify"
-)
+import "molly/verify"
 
-// Inconclusive returns why a proof of p does not count as a pass, or "". strictness is nil unless
-// the check is strict.
-func (r *Result) Inconclusive(p *dedalus.Program, strictness *verify.Strictness) string {
+// Grade returns the overall meaning of the result.
+func (r *Result) Grade() verify.Grade {
+	switch r.Verdict {
+	case Counterexample:
+		return verify.GradeViolated
+	case Proved:
+		return r.Grounds().Grade()
+	}
+	return verify.GradeInconclusive
+}
+
+// Inconclusive returns why a proof does not count as a pass, or "".
+func (r *Result) Inconclusive() string {
 	if r.Verdict != Proved {
 		return ""
 	}
-	g := r.Grounds()
-	g.Unchecked, g.Strictness = verify.Unchecked(p, r.Options.Nodes, g.Vacuous), strictness
-	return g.Inconclusive()
+	return r.Grounds().Inconclusive()
 }
 
-// Grounds returns the findings of a proof that do not depend on the program's source.
+// Grounds returns the grounds of a proof.
 func (r *Result) Grounds() verify.Grounds {
-	g := verify.Grounds{Vacuous: len(r.Vacuous()) > 0}
+	g := verify.Grounds{Doubts: r.Doubts, Insufficient: r.Insufficient, Vacuous: len(r.Vacuous()) > 0}
 	if len(r.Unreachable()) > 0 {
 		g.Unreached = "a sometimes claim is unreachable"
 	}

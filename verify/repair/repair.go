@@ -105,7 +105,6 @@ func Search(ctx context.Context, p *dedalus.Program, problem verify.Options, o O
 	if v == nil {
 		return nil, err
 	}
-	v.CheckSource(p)
 	s := &search{Options: o, Result: &Result{Verdict: v, Rejected: map[Guard]int{}}, ctx: ctx}
 	s.limited.Options = problem
 	s.runsOnly = !exact
@@ -341,7 +340,7 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 		}
 	}
 	v, err := s.certify(c, m)
-	if v == nil || err != nil || c.program.Unchecked() != "" || s.postpones(c, m) {
+	if v == nil || err != nil || s.postpones(c, m) {
 		return nil, err
 	}
 	if c.limited, err = s.limitsOf(v); err != nil {

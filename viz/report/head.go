@@ -36,7 +36,7 @@ func (f *filler) head(written sample.Result) Report {
 	}
 	if v.Kind != verify.Counterexample {
 		subject := summary.Subject{
-			Name: f.Name, Program: program, Outcomes: f.Outcomes, Doubt: f.Warnings.Doubt(), Run: f.runCommand,
+			Name: f.Name, Program: program, Outcomes: f.Outcomes, Run: f.runCommand,
 			Prove: f.Establish,
 		}
 		p.summary = summary.OfVerdict(subject, v, f.Choice, nil)
@@ -61,7 +61,7 @@ func (f *filler) proved() bool {
 
 // stated returns the verdict of the headline. The page may show executions under smaller bounds.
 func (f *filler) stated() *verify.Verdict {
-	if f.Choice != nil && !f.proved() && f.Verdict.Grade() == verify.GradePass {
+	if f.Choice != nil && !f.proved() && f.Verdict.UnderItsBounds().Grade() == verify.GradePass {
 		return decide.Largest(f.Choice)
 	}
 	return f.Verdict

@@ -9,7 +9,6 @@ import (
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/form/count"
 	"molly/dedalus/internal/form/disjunction"
-	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
 	"molly/internal/base/nearest"
 )
@@ -68,7 +67,7 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 			if repeated[v.Pos] || !bound[v.Name] || strings.HasPrefix(v.Name, "_") {
 				return
 			}
-			hint := hint
+			hint, harmless := hint, false
 			switch {
 			case instead == "":
 			case e == v && hasString(u, v.Name):
@@ -78,9 +77,12 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 				u.Tolerate(v.Span, codeSingleUse)
 				return
 			default:
-				hint = report.NamedLocationHint
+				hint, harmless = "use `_` to match any node", true
 			}
 			u.Warn(v.Span, codeSingleUse, fmt.Sprintf("the variable %s is used only once", writtenName(c, v)), hint)
+			if harmless {
+				u.MarkHarmless()
+			}
 			if e == v {
 				u.FixWith(instead, v.Span.Replace(instead))
 			}

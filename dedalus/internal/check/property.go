@@ -7,7 +7,6 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/internal/ast"
-	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
 	"molly/internal/base/nearest"
 )
@@ -24,14 +23,6 @@ func disabledClaims(u *unit.Unit) {
 		u.Warn(c.Span, "unread", "unused relation sometimes",
 			"a reachability claim is a deductive rule with a name: `sometimes(\"name\") :- …;`")
 	}
-	// Count this as a broken reachability claim unless the program may predate claims: such a
-	// program has no syntactic sugar, and derives "sometimes" at the rule's own node.
-	sugared := u.Sugared()
-	if slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool {
-		return c.ClaimShaped() && (sugared || c.Home() == nil || !ast.SameTerm(c.Home().Args[0], c.Cols[0].Expr))
-	}) {
-		u.MarkMisspelled()
-	}
 }
 
 // unread warns about a relation that nothing reads, which may have been meant as a property.
@@ -44,7 +35,7 @@ func unread(u *unit.Unit, r *unit.Relation) {
 	case u.Language < 2 || meant == "" || meant == r.Name || slices.Contains(english, strings.ToLower(r.Name)):
 		hint := ""
 		if u.Language >= 2 && invariantShaped(u, r) {
-			hint = report.UnusedInvariantHint
+			hint = "it is not checked: only `never`, `pre` and `post` state invariants"
 		}
 		u.Warn(at, "unread", message, hint)
 	default:
@@ -52,7 +43,6 @@ func unread(u *unit.Unit, r *unit.Relation) {
 		if !inDeclaration(u, r.Name) {
 			u.FixWith(meant, r.Rename(meant)...)
 		}
-		u.MarkMisspelled()
 	}
 }
 

@@ -40,6 +40,7 @@ type Finding struct {
 	Code, Message, Line, Hint string
 	Notes                     []Note
 	Fixes                     []Fix
+	Harmless                  bool
 }
 
 // The levels have the values of the exported severities.
@@ -100,6 +101,9 @@ func (r *Reporter) Fail(at ast.Span, code, message, hint string, notes ...Note) 
 func (r *Reporter) Warn(at ast.Span, code, message, hint string, notes ...Note) {
 	r.report(warningLevel, at, code, message, hint, notes)
 }
+
+// MarkHarmless records that the last warning cannot hide a violation, although others with its code can.
+func (r *Reporter) MarkHarmless() { r.List[len(r.List)-1].Harmless = true }
 
 // Tolerate records a harmless case of a warning. It is not reported, but a lint:ignore comment may name it.
 func (r *Reporter) Tolerate(at ast.Span, code string) {

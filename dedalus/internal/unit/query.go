@@ -171,9 +171,6 @@ func (u *Unit) DisablesClaims(c *ast.Clause) bool {
 	return c.Name == ast.SometimesName && (!c.ClaimShaped() || u.IsNode(c.Cols[0].Value))
 }
 
-// MarkMisspelled records that the last diagnostic shows a property is not checked as intended.
-func (u *Unit) MarkMisspelled() { u.Misspelled = append(u.Misspelled, u.List[len(u.List)-1]) }
-
 // ExpandRows turns the compactly stored facts of the selected relations back into clauses.
 func (u *Unit) ExpandRows(of func(relation string) bool) {
 	var list []*ast.Clause

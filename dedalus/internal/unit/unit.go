@@ -28,7 +28,6 @@ type Unit struct {
 	Declared      map[string]*ast.Declaration
 	Aliases       map[string]string // maps a built-in that the program shadows to its name in generated rules
 	OffNodes      map[string]bool   // the relations that hold history at a location that is not a node
-	Misspelled    []report.Finding  // the warnings that show a property is not checked as intended
 	Overwrites    []Overwrite
 	AbridgesNever bool // the never rules have different columns
 

@@ -45,9 +45,6 @@ func ExpiredPremises(u *unit.Unit, p *datalog.Program) {
 				fmt.Sprintf("%s holds only in the round of the input %s, but the resulting %s comes later",
 					name, p.Relations[input].Name, p.Relations[late.Relation].Name),
 				GhostHint(p, early.Relation, "if it records history"))
-			if times == 1 { // the input occurs at most once, so the invariant's rule can never fire
-				u.MarkMisspelled()
-			}
 		}
 	}
 }

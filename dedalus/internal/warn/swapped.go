@@ -9,7 +9,6 @@ import (
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
-	"molly/internal/base/nearest"
 )
 
 // ColumnStrings returns the strings that can reach a column: see [datalog.Program.Strings].
@@ -82,18 +81,8 @@ func MisspelledPremises(u *unit.Unit, p *datalog.Program) {
 			continue
 		}
 		read := u.ByName[p.Relations[m.Relation].Name]
-		switch {
-		case read == nil:
-		case m.Meant != "":
+		if read != nil && m.Meant != "" {
 			u.Warn(ast.Span{Pos: m.Pos, Width: utf8.RuneCountInString(read.Name)}, report.CodeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant))
-			u.MarkMisspelled()
-		case m.Undefined && (r.Head.Relation == p.Never || r.Head.Relation == p.Pre || nearest.Typo(read.Name, u.DefinedNames()) != ""):
-			// Other undefined relations may be hooks that an including file need not define.
-			for _, d := range u.List {
-				if d.Code == "undefined" && d.Pos == read.Reads[0].Pos {
-					u.Misspelled = append(u.Misspelled, d)
-				}
-			}
 		}
 	}
 }

@@ -34,7 +34,7 @@ var directories = map[layer][]string{
 	base: {"internal/base"},
 	engine: {
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
-		"internal/conform", "internal/decide", "internal/explain", "internal/live", "internal/machine",
+		"internal/conform", "internal/decide", "internal/doubt", "internal/explain", "internal/live", "internal/machine",
 		"internal/guided", "internal/induction", "internal/portfolio", "internal/random", "internal/rounds",
 		"internal/spec", "internal/tolerance",
 		"node", "protocols", "provenance", "sim", "sweep", "verify",

@@ -52,7 +52,7 @@ func Of(ctx context.Context, s Search) (*Conclusion, error) {
 		}
 		v.Counterexample, v.Violated = x.Run, focus.First(s.Program, found.Violated).Fact
 		v.Permanent = s.Answer != nil && s.Answer.Repeats
-	case stated != nil && s.Verdict.Grade().Passes():
+	case stated != nil && s.Verdict.UnderItsBounds().Grade().Passes(): // the claim states its bounds
 		v.Pass, v.Proved = stated.Sentence(subject), stated.IsProved()
 		covered, _ := stated.Request()
 		if v.Proved {

@@ -14,6 +14,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/doubt"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/internal/front/verification"
@@ -66,6 +67,7 @@ type Attempt struct {
 	Refuted func(prove.Result)
 	// HidesWitnesses means that the caller does not show the runs that reach the claims.
 	HidesWitnesses bool
+	Strict         bool // as in --strict
 }
 
 // Run searches for a proof or a counterexample. If a resource limit is exceeded, the result has the
@@ -96,39 +98,30 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 	} else if err != nil {
 		return err
 	}
-	a.Proof = text.Proof{Result: result, Doubt: a.Warnings.Doubt()}
-	return nil
-}
-
-// SearchWarnings adds the warnings about a proof that need searches of their own.
-func (a *Attempt) SearchWarnings(ctx context.Context) {
-	if a.Proof.Verdict == prove.Proved {
-		a.warn(a.Question.ProofWarnings(ctx, a.Proof.Result))
-		a.Proof.Doubt = a.Warnings.Doubt()
+	a.Proof = text.Proof{Result: result}
+	for _, found := range doubt.CheckProof(ctx, a.Question.Source().Program, result) {
+		isKnown := func(d dedalus.Diagnostic) bool { return d.Pos == found.Pos && d.Message == found.Message }
+		if !slices.ContainsFunc(a.Warnings, isKnown) {
+			a.Warnings = append(a.Warnings, found)
+		}
 	}
+	if a.Strict && result.Grade().Passes() {
+		result.Insufficient = verification.Unfinished(a.Warnings)
+	}
+	return nil
 }
 
 func (a *Attempt) warn(list []verify.Warning) {
 	a.Warnings = text.Warned(a.Warnings, a.Question.Program.Program, a.Question.Setting, list)
 }
 
-// Grade records why a proof does not count as a pass, if it does not. strict is as in --strict.
-func (a *Attempt) Grade(strict bool) {
-	var strictness *verify.Strictness
-	if strict {
-		strictness = verify.Strict(a.Warnings)
-	}
-	a.Proof.NoPass = a.Proof.Result.Inconclusive(a.Question.Program.Program, strictness)
-}
-
-// Document returns the JSON report of a graded attempt.
+// Document returns the JSON report of an attempt.
 func (a *Attempt) Document() wire.Prove {
 	p := a.Proof
 	out := wire.NewProve(a.Question.Datalog(), p.Result, p.Minimized, p.ShowInvariant)
 	out.Warnings, out.Elapsed = wire.Diagnostics(a.Warnings), wire.Seconds(p.Elapsed)
-	out.Inconclusive = p.NoPass
 	program, subject := a.Question.Datalog(), a.Question.Subject()
-	if p.Verdict == prove.Proved {
+	if p.Verdict == prove.Proved && p.Doubts.Mistake() == nil {
 		out.Claim = verification.Claim(subject, claim.OfProof(program, p.Result, claim.Part{}))
 	} else if out.Proved != nil {
 		out.SafetyClaim = verification.Claim(subject, claim.OfSafety(program, p.Result))

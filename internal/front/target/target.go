@@ -18,6 +18,7 @@ import (
 	"molly/explore/fuzz"
 	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
+	"molly/internal/doubt"
 	"molly/internal/front/command"
 	"molly/internal/spec/edition"
 	"molly/node"
@@ -119,7 +120,9 @@ func program(ctx context.Context, files []string, o *Options) (*command.Target, 
 	if unbounded {
 		until = 0
 	}
-	s, err := dedalus.System(p.Name(), p.Datalog(), setting.Nodes, dedalus.Options{Until: until, Unchecked: p.Unchecked()})
+	s, err := dedalus.System(p.Name(), p.Datalog(), setting.Nodes, dedalus.Options{
+		Until: until, Unchecked: doubt.OfSteps(p.Program, setting.Nodes, until).Describe(),
+	})
 	if err != nil {
 		return nil, err
 	}

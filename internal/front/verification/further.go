@@ -25,7 +25,7 @@ func (r Result) Lengthen(ctx context.Context, why *text.Explained) {
 // LookFurther searches beyond the given bounds of a certified verdict or, after a pass without bounds, with
 // one more node. It returns nil for any other result, and if the new node shows nothing.
 func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Further {
-	if r.Kind != verify.Certified || r.OnlyClaims || r.Unchecked != "" {
+	if r.Kind != verify.Certified || r.OnlyClaims || r.Doubts.Mistake() != nil {
 		return nil
 	} else if r.Choice != nil {
 		return r.oneMoreNode(ctx, progress)

@@ -119,16 +119,7 @@ func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o
 	if r.Verdict != nil {
 		r.Warnings = text.Warned(warnings, q.Program.Program, q.Setting, r.Verdict.Warnings)
 	}
-	r.Doubt = r.Warnings.Doubt()
 	return r
-}
-
-// MakeStrict makes vacuity and rules without effect inconclusive. It requires a verdict.
-func (r *Result) MakeStrict() {
-	r.Strict, r.Strictness = true, verify.Strict(r.Warnings)
-	if r.Choice != nil {
-		decide.Apply(r.Choice, r.Verdict)
-	}
 }
 
 // claim returns that of a certified verdict, or nil.
@@ -143,6 +134,10 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out.Cause, out.Outlook = wire.NewCause(why.Summary), wire.NewOutlook(why.Outlook)
 	subject := r.Question.Subject()
 	out.Chosen = Reach(subject, r.Choice)
+	if r.Doubts.Mistake() != nil { // no result is about the intended spec
+		out.Chosen = nil
+		return out
+	}
 	out.Claim, out.SafetyClaim = Claim(subject, r.claim()), Claim(subject, decide.SafetyClaimOf(r.Choice))
 	if r.Choice != nil {
 		out.Proved = r.Choice.Safe

@@ -41,6 +41,7 @@ const (
 	Exclusion  Topic = "Not covered"
 	Recovery   Topic = "Recovery"
 	Proved     Topic = "Proved"
+	Bounded    Topic = "Certified"
 	Shallow    Topic = "Shallow"
 	Sampled    Topic = "Sampled"
 	Witness    Topic = "Witness"
@@ -61,6 +62,13 @@ type Statement struct{ Text, Command string }
 type Row struct {
 	Topic      Topic
 	Statements []Statement
+}
+
+// Remove deletes the statements of some topics.
+func (s *Scope) Remove(topics ...Topic) {
+	for _, topic := range topics {
+		delete(s.statements, topic)
+	}
 }
 
 // Add adds a statement without a command.

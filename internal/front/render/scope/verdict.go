@@ -22,7 +22,6 @@ type Pass struct {
 	Program  *datalog.Program
 	Choice   *decide.Answer // nil unless Molly chose the bounds
 	Outcomes verify.Outcomes
-	Doubt    string // a warning that may hide a violation, or ""
 	// Replay, if not nil, returns the command that runs a scenario under the verdict's bounds.
 	Replay func(failure.Scenario) string
 }
@@ -114,7 +113,7 @@ func (s *Scope) vacuity(r Pass) {
 	switch {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && !r.Spec.Inputs.HasOptional():
 		s.Add(Note, "No fault is admissible: only the failure-free run was checked.")
-	case r.Unchecked != "", r.Doubt != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Vacuous:
+	case r.Doubts != nil, len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Vacuous:
 	case len(r.Program.Claims()) > 0: // their witnesses are stronger evidence
 	case r.Owed.Separately: // the row of the invariant has this note
 	case r.Owed.OnlyUnderFaults():

@@ -173,7 +173,7 @@ func roundsAndFaults(spec failure.Spec) string {
 
 // vacuousPass warns of a pass under given bounds that says nothing about the protocol.
 func (s *Summary) vacuousPass(v *verify.Verdict) {
-	if !v.Vacuous || v.Unchecked != "" {
+	if !v.Vacuous || v.Doubts.Mistake() != nil {
 		return
 	}
 	why := s.subject.Outcomes.DescribeVacuous(s.subject.Program)
@@ -216,7 +216,7 @@ func (s *Summary) partial(v *verify.Verdict) {
 }
 
 func (s *Summary) negationIgnored() {
-	s.headline("not certified", "negation ignored: no candidate faults from the lineage of %s violate its invariant",
+	s.headline(inconclusive, "negation ignored: no candidate faults from the lineage of %s violate its invariant",
 		s.subject.Name)
 	s.Add(scope.Obstacle, "premises under notin were assumed to hold, "+
 		"so faults that make a negated tuple appear may have been missed")

@@ -8,9 +8,13 @@ import (
 	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/front/render/scope"
 	"molly/internal/spec/claim"
 	"molly/verify"
 )
+
+// inconclusive is the keyword of every result that is neither a counterexample nor a pass.
+const inconclusive = "inconclusive"
 
 func (s *Summary) headline(keyword, format string, args ...any) {
 	s.Keyword, s.Sentence = keyword, fmt.Sprintf(format, args...)
@@ -20,7 +24,7 @@ func (s *Summary) headline(keyword, format string, args ...any) {
 // It reports false for others.
 func (s *Summary) weakHeadline(noPass string) bool {
 	if noPass != "" {
-		s.headline("inconclusive", "no violation was found in %s, but %s", s.subject.Name, noPass)
+		s.headline(inconclusive, "no violation was found in %s, but %s", s.subject.Name, noPass)
 	} else if s.subject.Program.OnlyClaims() {
 		s.headline("reached", "every checked claim of %s has a witness; %s", s.subject.Name, verify.NoInvariant)
 	}
@@ -29,12 +33,18 @@ func (s *Summary) weakHeadline(noPass string) bool {
 
 // boundedHeadline states a verdict of verify without a proof. a is nil under given bounds.
 func (s *Summary) boundedHeadline(v *verify.Verdict, a *decide.Answer) {
-	name, rounds := s.subject.Name, numeral.Count(v.Spec.EOT, "round")
 	switch {
 	case v.Kind != verify.Certified:
 		s.unknownHeadline(a != nil && a.Unresolved != nil)
 		return
-	case s.weakHeadline(s.whyNoPass(v, a)):
+	case s.weakHeadline(s.whyNoPass(v.UnderItsBounds(), a)):
+		return
+	}
+	bounded := verify.Options{Spec: v.Spec, Nodes: v.Nodes, Outcomes: s.subject.Outcomes}
+	certified := claim.Certified(s.subject.Program, bounded, claim.Part{})
+	if v.Unproved {
+		s.unprovedHeadline(v, a)
+		s.acceptBounds(certified)
 		return
 	}
 	keyword := "certified"
@@ -43,23 +53,36 @@ func (s *Summary) boundedHeadline(v *verify.Verdict, a *decide.Answer) {
 	} else if len(v.PropertiesWith(verify.StatusVacuous)) > 0 {
 		keyword += ", but in part vacuously"
 	}
+	s.headline(keyword, "%s", certified.Sentence(s.subject.Name))
+}
+
+// unprovedHeadline states a verdict that holds only under bounds that Molly chose.
+func (s *Summary) unprovedHeadline(v *verify.Verdict, a *decide.Answer) {
+	name, rounds := s.subject.Name, numeral.Count(v.Spec.EOT, "round")
 	switch safe, recovers := s.provedParts(); {
 	case safe && !recovers && s.hasProgress():
-		s.headline(keyword, "%s, but its recovery is checked only in runs of %s", s.safety.InEveryRun(name, "is safe"), rounds)
+		s.headline(inconclusive, "%s, but its recovery is checked only in runs of %s", s.safety.InEveryRun(name, "is safe"), rounds)
 	case recovers && !safe && s.subject.Program.Never != datalog.NoRelation:
 		rounds = numeral.Count(leastUnproved(a), "round") // the never rules are also searched alone, and further
-		s.headline(keyword, "%s, but its safety is checked only in runs of %s", s.progress.InEveryRun(name, "recovers"), rounds)
+		s.headline(inconclusive, "%s, but its safety is checked only in runs of %s", s.progress.InEveryRun(name, "recovers"), rounds)
 	default:
-		bounded := verify.Options{Spec: v.Spec, Nodes: v.Nodes, Outcomes: s.subject.Outcomes}
-		s.headline(keyword, "%s", claim.Certified(s.subject.Program, bounded, claim.Part{}).Sentence(name))
+		s.weakHeadline(v.Inconclusive())
 	}
+}
+
+// acceptBounds adds the row for the certified bounds, with the command for which they are a pass.
+func (s *Summary) acceptBounds(certified *claim.Claim) {
+	text, command := certified.Sentence("the spec"), s.subject.Prove(certified)
+	if command != "" {
+		text += "; to accept these bounds, run:"
+	}
+	s.AddCommand(scope.Bounded, text, command)
 }
 
 // whyNoPass is [verify.Verdict.Inconclusive] in plainer words. a may be nil.
 func (s *Summary) whyNoPass(v *verify.Verdict, a *decide.Answer) string {
-	fallsShort := v.Insufficient != "" && v.Unchecked == "" // a mistake in the source comes first
 	switch {
-	case a == nil || !fallsShort || decide.ShortfallOf(a) != decide.TooShort:
+	case a == nil || v.Insufficient == "" || decide.ShortfallOf(a) != decide.TooShort:
 		return v.Inconclusive()
 	case !decide.CoverageOf(a).SafetyFurther:
 		return "the exact search is too short to reach every claim"
@@ -87,15 +110,15 @@ func (s *Summary) unknownHeadline(unresolved bool) {
 	name := s.subject.Name
 	switch safe, recovers := s.provedParts(); {
 	case safe && !recovers && s.hasProgress():
-		s.headline("unknown", partly, s.safety.InEveryRun(name, "is safe"), "whether it recovers")
+		s.headline(inconclusive, partly, s.safety.InEveryRun(name, "is safe"), "whether it recovers")
 	case safe:
-		s.headline("unknown", partly, s.safety.InEveryRun(name, "is safe"), "every property")
+		s.headline(inconclusive, partly, s.safety.InEveryRun(name, "is safe"), "every property")
 	case recovers && s.subject.Program.Never != datalog.NoRelation:
-		s.headline("unknown", partly, s.progress.InEveryRun(name, "recovers"), "whether it is safe")
+		s.headline(inconclusive, partly, s.progress.InEveryRun(name, "recovers"), "whether it is safe")
 	case unresolved:
-		s.headline("unknown", "a run of %s violates its invariant, but a longer run might recover", name)
+		s.headline(inconclusive, "a run of %s violates its invariant, but a longer run might recover", name)
 	default:
-		s.headline("unknown", "no violation was found in %s, but the search is incomplete", name)
+		s.headline(inconclusive, "no violation was found in %s, but the search is incomplete", name)
 	}
 }
 

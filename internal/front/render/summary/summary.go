@@ -39,8 +39,7 @@ type Subject struct {
 	Name     string
 	Program  *datalog.Program
 	Outcomes verify.Outcomes
-	HasSizes bool   // the user has chosen the nodes of some role
-	Doubt    string // a warning that may hide a violation, or ""
+	HasSizes bool // the user has chosen the nodes of some role
 
 	// Run returns the command for one run, and Prove the one that establishes a claim. Each may be nil, or return "".
 	Run   func(failure.Spec, failure.Scenario) string
@@ -53,7 +52,7 @@ func (s *Summary) FirstLine() string { return s.Keyword + ": " + s.Sentence }
 // Covered returns the rows that state what the result covers.
 func (s *Summary) Covered() []scope.Row {
 	return s.Rows(scope.Model, scope.Faults, scope.Inputs, scope.Assumption, scope.Exclusion,
-		scope.Recovery, scope.Proved, scope.Shallow, scope.Sampled)
+		scope.Recovery, scope.Proved, scope.Bounded, scope.Shallow, scope.Sampled)
 }
 
 // Remarks returns the rows that follow the properties.
@@ -76,12 +75,14 @@ func newSummary(subject Subject) *Summary {
 
 // OfVerdict summarizes a verdict of verify. a is nil under given bounds, and err is what ended the search early.
 func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) *Summary {
-	if a != nil && decide.ProofOf(a) == nil && v.Grade() == verify.GradePass {
-		v = decide.Largest(a) // the caller may have asked for smaller bounds; see [decide.Options.Modest]
+	if a != nil && decide.ProofOf(a) == nil && v.UnderItsBounds().Grade() == verify.GradePass {
+		largest := *decide.Largest(a) // the caller may have asked for smaller bounds; see [decide.Options.Modest]
+		largest.Unproved = v.Unproved
+		v = &largest
 	}
 	s := newSummary(subject)
 	s.Scope = scope.Of(scope.Pass{
-		Verdict: v, Program: subject.Program, Choice: a, Outcomes: subject.Outcomes, Doubt: subject.Doubt,
+		Verdict: v, Program: subject.Program, Choice: a, Outcomes: subject.Outcomes,
 		Replay: func(faults failure.Scenario) string { return s.subject.Run(v.Spec, faults) },
 	})
 	s.Grade = v.Grade()
@@ -111,34 +112,31 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 	if a != nil {
 		s.beyondModel(a.Asked.Spec, decide.Fragile(a))
 	}
+	s.stateDoubts(v.Grounds())
 	s.qualifyPass()
 	return s
 }
 
-// OfProof summarizes a result of prove. noPass is why a proof does not count as a pass, or "".
-func OfProof(subject Subject, r *prove.Result, noPass string) *Summary {
+// OfProof summarizes a result of prove.
+func OfProof(subject Subject, r *prove.Result) *Summary {
 	s := newSummary(subject)
 	s.Scope = scope.OfProof(subject.Program, r)
+	s.Grade = r.Grade()
 	if r.Verdict == prove.Proved {
-		grounds := r.Grounds()
-		grounds.Unchecked = noPass
-		s.Grade = grounds.Grade()
-		s.wholeProof(r, claim.OfProof(subject.Program, r, claim.Part{}), grounds.Inconclusive())
+		s.wholeProof(r, claim.OfProof(subject.Program, r, claim.Part{}), r.Inconclusive())
 	} else {
 		s.failedProof(r)
 	}
 	s.beyondModel(r.Options.Spec, r.Fragile)
+	s.stateDoubts(r.Grounds())
 	s.qualifyPass()
 	return s
 }
 
-// qualifyPass adds the note on a warning, and the step that remains if no search needs to go further.
+// qualifyPass adds the step that remains if no search needs to go further.
 func (s *Summary) qualifyPass() {
 	if !s.Grade.Passes() {
 		return
-	}
-	if s.subject.Doubt != "" {
-		s.Add(scope.Note, "%s", Doubt(s.subject.Doubt))
 	}
 	if slices.ContainsFunc(s.NotCovered, scope.HasToleranceRow) {
 		s.advise("to try the faults that are not covered, use molly tolerance", "")
@@ -147,11 +145,6 @@ func (s *Summary) qualifyPass() {
 	if role := roles.Voters(s.subject.Program); role != "" && s.isProved && !s.subject.HasSizes {
 		s.Add(scope.Next, "to check other numbers of nodes, add --sizes %s=3,4,5,7", role)
 	}
-}
-
-// Doubt returns the note on a pass with a warning.
-func Doubt(warning string) string {
-	return "a warning may hide a violation: " + warning + "; with --werror, any warning is an error"
 }
 
 // advise adds a next step. Only the first is prominent.

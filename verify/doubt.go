@@ -1,0 +1,86 @@
+package verify
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/dedalus"
+)
+
+// CodeVacuous is the code of the doubt about a vacuous invariant.
+const CodeVacuous = "vacuous"
+
+// Doubt is a warning that can hide a violation, and that no lint:ignore comment suppresses.
+type Doubt struct {
+	dedalus.Diagnostic
+	// Comment states that the spec is meant as written. It belongs on the line of the warning if OnLine is set.
+	Comment string
+	OnLine  bool
+}
+
+// Doubts are the reasons to think that a spec is not the intended one. Vacuous invariants come last.
+type Doubts []Doubt
+
+// DoubtsIn selects the doubts among some warnings about a program.
+func DoubtsIn(p *dedalus.Program, warnings dedalus.Diagnostics) (list Doubts) {
+	for _, d := range p.Unignored(warnings) {
+		if d.Class() == dedalus.Doubt {
+			comment, onLine := p.IgnoreComment(d)
+			list = append(list, Doubt{d, comment, onLine})
+		}
+	}
+	return list
+}
+
+// Mistake returns the first doubt that is not about vacuity, or nil. Vacuity leaves the results of the other
+// invariants intact, but a mistake can affect them all.
+func (list Doubts) Mistake() *Doubt {
+	if i := slices.IndexFunc(list, func(d Doubt) bool { return d.Code != CodeVacuous }); i >= 0 {
+		return &list[i]
+	}
+	return nil
+}
+
+// Describe returns the reason and the remedy of the first doubt, or "".
+func (list Doubts) Describe() string {
+	if len(list) == 0 {
+		return ""
+	}
+	return list[0].Describe()
+}
+
+// Reason names the doubt and its line.
+func (d *Doubt) Reason() string {
+	text := d.Message
+	if d.Code != CodeVacuous {
+		text = "a warning can hide a violation: " + text
+	}
+	if d.Pos.IsValid() {
+		text += " (" + d.Pos.Short() + ")"
+	}
+	return text
+}
+
+// Place returns where the comment belongs.
+func (d *Doubt) Place() string {
+	switch {
+	case d.OnLine:
+		return d.Pos.Short()
+	case d.Pos.IsValid():
+		return d.Pos.File
+	}
+	return "the spec"
+}
+
+// Describe returns the reason and the remedy, for output that has only one line.
+func (d *Doubt) Describe() string {
+	return fmt.Sprintf("%s; if that is intended, add `%s` to %s", d.Reason(), d.Comment, d.Place())
+}
+
+// Diagnostic converts a warning about a program.
+func (w Warning) Diagnostic(p *dedalus.Program) dedalus.Diagnostic {
+	return dedalus.Diagnostic{
+		Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: p.Line(w.Pos), Width: 1,
+		Hint: w.Hint, Harmless: w.Harmless,
+	}
+}
