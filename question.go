@@ -150,6 +150,7 @@ func (p *Program) unboundQuestion(o Options) (*Question, error) {
 	if err != nil {
 		return nil, err
 	}
+	p, _ = p.with(p.WithGiven(o.Settings()), nil)
 	return &Question{
 		Program: p, Setting: s, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts,
 		Lowered: p.Lowered(o.Settings()), Overridden: p.Overridden(o.Settings()), source: p,

@@ -212,12 +212,15 @@ func (p *Program) AbortFix(r *Rule) string {
 	//exhaustive:ignore
 	switch p.Relations[r.Head.Relation].Purpose {
 	case OrphanedHelper:
-		return "send a part only in a round in which its header is sent, with the same values in the shared columns"
+		return OrphanedFix
 	case ContestedHelper:
 		return ContestedFix
 	}
 	return ResentFix
 }
+
+// OrphanedFix is the [Program.AbortFix] for a part without a header.
+const OrphanedFix = "send a part only in a round in which its header is sent, with the same values in the shared columns"
 
 // ResentFix is the [Program.AbortFix] for a header that is sent again with other parts.
 const ResentFix = "send each header only once, or add a column that identifies its contents, such as a version"

@@ -79,6 +79,9 @@ type HeadTerm struct {
 	Term      Term // a Variable if Aggregate is set
 }
 
+// Divides reports whether the right operand is a divisor.
+func (op Operator) Divides() bool { return op == Div || op == Rem }
+
 // Apply returns x op y, which wraps on overflow. It reports false for a division by zero.
 func (op Operator) Apply(x, y int64) (int64, bool) {
 	switch {

@@ -108,7 +108,7 @@ func (t *theory) observing(roots ...RelID) *tableau {
 	}
 	for id, needed := range p.Cone(tested, through) {
 		for _, r := range t.rules[id] {
-			if needed && relevant[id] && x.unfolded[id] && r.Timing == Deductive && !r.mayDivideByZero() {
+			if needed && relevant[id] && x.unfolded[id] && r.Timing == Deductive && r.divisors() == nil {
 				x.forward = append(x.forward, r)
 			}
 		}
@@ -149,18 +149,3 @@ func (r *Rule) Keeps() bool {
 
 // Generated reports whether the rule stands for a declaration or a fact instead of a source rule.
 func (r *Rule) Generated() bool { return r.Source != "" && !strings.Contains(r.Source, ":-") }
-
-func (r *Rule) mayDivideByZero() bool {
-	var divides func(t Term) bool
-	divides = func(t Term) bool {
-		if t.Kind != Expression {
-			return false
-		}
-		nonzero := t.Right.Kind == Constant && t.Right.Value != Int(0)
-		return ((t.Op == Div || t.Op == Rem) && !nonzero) || divides(*t.Left) || divides(*t.Right)
-	}
-	return slices.ContainsFunc(r.Head.Args, func(h HeadTerm) bool { return divides(h.Term) }) ||
-		slices.ContainsFunc(r.Body, func(l Literal) bool {
-			return divides(l.Left) || divides(l.Right) || slices.ContainsFunc(l.Atom.Args, divides)
-		})
-}

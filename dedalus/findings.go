@@ -26,7 +26,7 @@ func (p *Program) AllFindings() Diagnostics {
 }
 
 // evaluated lists the codes of the warnings that may be found only by running the program.
-var evaluated = []string{"crashed-state", "dropped", "hidden-wait", "history", "inferred-nodes", "key-conflict", "no-node", "no-return", "racing-updates", "second-opinion", "silent-node", "stale-figure", "timer-reset", "two-headers", "unreachable", "vacuous", "wide-excuse"}
+var evaluated = []string{"crashed-state", "dropped", "hidden-wait", "history", "inferred-nodes", "key-conflict", "negative-remainder", "no-header", "no-node", "no-return", "racing-updates", "second-opinion", "silent-node", "stale-figure", "timer-reset", "two-headers", "unreachable", "vacuous", "wide-excuse"}
 
 // Judges reports whether AllFindings finds every warning with the given code. It does if the check is
 // static and the program's directive has the settings that the check needs.
@@ -38,7 +38,7 @@ func (p *Program) Judges(code string) bool {
 		return p.settings.EOT != nil
 	case code == report.CodeNoMatch, code == report.CodeMisspelled:
 		return p.settings.Nodes != nil
-	case code == codeNoSkew:
+	case code == codeNoSkew, code == codeIncludedFaults:
 		return p.settings.Pos.IsValid()
 	case code == "forgotten", code == "lost-history":
 		return p.settings.Restarts != nil

@@ -46,7 +46,7 @@ func (p *Program) UnboundedWarnings(s Setting) Diagnostics { return p.Unignored(
 func (p *Program) unbounded(s Setting) Diagnostics {
 	mistakes := p.InOrder(slices.Concat(
 		p.oddNodes(s), p.misplaced(s.Nodes), p.misaddressed(s.Nodes),
-		p.unmatchedStrings(s.Nodes), p.unmatchedLocations(s.Nodes), p.unskewed(s.Spec)))
+		p.unmatchedStrings(s.Nodes), p.unmatchedLocations(s.Nodes), p.unskewed(s.Spec), p.droppedFaults(s)))
 	return append(mistakes, p.forgotten(s)...)
 }
 
@@ -84,8 +84,9 @@ func (p *Program) ownHorizon() Diagnostics {
 		list = append(list, p.horizon(own)...)
 	}
 	list = append(list, p.unbounded(setting)...)
+	list = append(list, p.unknownNames(setting)...)
 	if !p.settings.Pos.IsValid() { // without a directive, flags set the failure model
-		list = list.filter(func(d Diagnostic) bool { return d.Code != codeNoSkew })
+		list = list.filter(func(d Diagnostic) bool { return d.Code != codeNoSkew && d.Code != codeIncludedFaults })
 	}
 	return list
 }

@@ -144,9 +144,8 @@ func (ld *loading) read(s *source) {
 		return
 	}
 	comments, clauses := ld.parse(s)
-	if s.Named {
-		ld.gather.read(ld.Reporter, comments)
-	}
+	checkStrayComments(ld.Reporter, s, comments)
+	own := ld.readDirectives(s, comments)
 	ld.ignore = append(ld.ignore, readIgnores(ld.Reporter, s, comments)...)
 	for c := range clauses {
 		if ld.Canceled() || tooManyErrors(ld.Reporter, c) {
@@ -160,7 +159,9 @@ func (ld *loading) read(s *source) {
 			unparsed(ld.Reporter, c.Problem())
 			schema.NoteUnparsedSchemas(ld.Unit, c)
 		case n.Include != nil:
+			ld.includers = append(ld.includers, includer{ast.SpanOf(*n.Include), own, s.bundled})
 			ld.include(s, n)
+			ld.includers = ld.includers[:len(ld.includers)-1]
 		case n.Head == nil:
 			ld.readForm(n)
 		case ld.addRow(n):
@@ -238,7 +239,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	}
 	p := &Program{
 		program: d, loaded: d, order: order, inputs: d.Choices(), settled: new(settledChoices),
-		settings: ld.gather.settings, language: ld.Language, meaning: ld.Defaults,
+		settings: ld.gather.settings, included: ld.included, language: ld.Language, meaning: ld.Defaults,
 		sources: ld.sources, byName: ld.FileNamed, roles: values(ld.Roles), replacedNodes: ld.ReplacedNodes,
 		warnings: found, ignores: ld.ignore, tolerated: diagnosticsOf(ld.Tolerated),
 		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues,

@@ -48,6 +48,9 @@ type loading struct {
 	shapes  map[factShape]int // the number of plain facts per relation and column types; see addRow
 	ignore  []Ignore          // the comments that suppress warnings, from all files
 
+	includers []includer          // the chain of files whose include clauses are being read
+	included  []includedDirective // the directives of included files
+
 	compared map[datalog.Position][]string // see [datalog.Program.ComparedConstants]
 
 	reloaded []Source // if set, these sources are read instead of files

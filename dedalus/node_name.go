@@ -141,3 +141,16 @@ func (p *Program) oddNodes(s Setting) (list Diagnostics) {
 	}
 	return list
 }
+
+// unknownNames reports a directive whose links or sets of nodes name neither a node nor a role. It is a
+// warning, because flags can add the node.
+func (p *Program) unknownNames(s Setting) Diagnostics {
+	if s.Nodes == nil {
+		return nil
+	}
+	err := s.Spec.CheckNames(s.Nodes)
+	if err == nil {
+		return nil
+	}
+	return Diagnostics{p.warning(p.settings.Pos, "//", "no-node", err.Error(), "name a node or a role")}
+}

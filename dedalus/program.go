@@ -17,6 +17,8 @@ type Program struct {
 	loaded        *datalog.Program  // program without the rules and inputs of a setting; warnings describe it
 	order         []lower.ClauseRef // the clauses in source order; nil after desugaring or selection
 	settings      Settings
+	included      []includedDirective
+	given         Settings        // see WithGiven
 	inputs        *failure.Inputs // shared, so that failure.Spec values compare equal
 	sources       []Source
 	byName        map[string]*report.File

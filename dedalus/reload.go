@@ -35,6 +35,18 @@ func (p *Program) LegacyQueues(ctx context.Context) *Program {
 	return old
 }
 
+// LegacyDivision returns the program as release 0.14.0 interprets it, in which a division by zero
+// discards the rule instance. It returns nil if every divisor is a constant other than 0.
+func (p *Program) LegacyDivision() *Program {
+	guarded := p.program.WithGuardedDivisions()
+	if guarded == nil {
+		return nil
+	}
+	old := *p
+	old.program, old.loaded, old.settled = guarded, guarded, new(settledChoices)
+	return &old
+}
+
 func (p *Program) parsed() (files []*syntax.File) {
 	for _, s := range p.sources {
 		files = append(files, syntax.Parse(s.Name, s.Text))

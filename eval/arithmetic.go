@@ -12,8 +12,7 @@ type outcome uint8
 
 const (
 	defined    outcome = iota
-	overflow           // the value does not fit 64 bits
-	undefined          // division or remainder by zero: the rule instance does not exist
+	overflow           // the value does not fit 64 bits, or a divisor is zero
 	unassigned         // a variable has no value (yet)
 )
 
@@ -22,6 +21,7 @@ const (
 type arithmetic struct {
 	variable func(datalog.VarID) (int64, outcome)
 	limit    int64 // the largest allowed absolute value, or 0; see Options.MaxInteger
+	byZero   bool  // some divisor so far was zero
 }
 
 func (a *arithmetic) number(t *datalog.Term) (int64, outcome) {
@@ -33,6 +33,7 @@ func (a *arithmetic) number(t *datalog.Term) (int64, outcome) {
 	}
 	x, ox := a.number(t.Left)
 	y, oy := a.number(t.Right)
+	a.byZero = a.byZero || (t.Op.Divides() && oy == defined && y == 0)
 	n, o := combine(t.Op, x, ox, y, oy)
 	if a.limit > 0 && o == defined && (n > a.limit || n < -a.limit) {
 		return 0, overflow
@@ -40,17 +41,12 @@ func (a *arithmetic) number(t *datalog.Term) (int64, outcome) {
 	return n, o
 }
 
-// combine applies an operator to evaluated operands. Undefined takes precedence over overflow, and
-// division by zero is undefined for any dividend.
+// combine applies an operator to evaluated operands.
 func combine(op datalog.Operator, a int64, oa outcome, b int64, ob outcome) (int64, outcome) {
 	switch {
-	case oa == undefined || ob == undefined:
-		return 0, undefined
 	case oa == unassigned || ob == unassigned:
 		return 0, unassigned
-	case (op == datalog.Div || op == datalog.Rem) && ob == defined && b == 0:
-		return 0, undefined
-	case oa == overflow || ob == overflow:
+	case oa == overflow || ob == overflow || (op.Divides() && b == 0):
 		return 0, overflow
 	}
 	return operate(op, a, b)

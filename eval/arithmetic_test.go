@@ -26,7 +26,7 @@ func TestArithmetic(t *testing.T) {
 			for _, b := range edges {
 				got, o := combine(op, a, defined, b, defined)
 				if b == 0 && (op == datalog.Div || op == datalog.Rem) {
-					if o != undefined {
+					if o != overflow {
 						t.Errorf("%d %c 0 is defined", a, op)
 					}
 					continue
@@ -54,8 +54,8 @@ func TestOutcomesCombine(t *testing.T) {
 	}{
 		{datalog.Add, 0, overflow, 1, defined, overflow},
 		{datalog.Add, 1, defined, 0, overflow, overflow},
-		{datalog.Add, 0, overflow, 0, undefined, undefined},
-		{datalog.Div, 0, overflow, 0, defined, undefined},
+		{datalog.Add, 0, overflow, 0, unassigned, unassigned},
+		{datalog.Div, 0, overflow, 0, defined, overflow},
 		{datalog.Rem, 1, defined, 0, overflow, overflow},
 		{datalog.Mul, 0, defined, 0, overflow, overflow},
 	} {

@@ -86,12 +86,13 @@ func (l *Lineage) Largest() []RelationSize {
 	return largest
 }
 
-// Overflow records that a rule computed an integer that does not fit in 64 bits, or that it
-// aborted the run.
+// Overflow records that a rule computed an integer that does not fit in 64 bits, divided by zero,
+// or aborted the run.
 type Overflow struct {
-	Rule int
-	Time int
-	Lit  circuit.Lit // the scenarios in which it happens
+	Rule   int
+	Time   int
+	Lit    circuit.Lit // the scenarios in which it happens
+	ByZero bool        // the rule divided by zero
 	// Reason describes the error if the rule is marked [datalog.Rule.Aborts].
 	Reason string
 }

@@ -13,8 +13,8 @@ import (
 // rule's premises are complete, its instances are re-evaluated in Kleene's strong three-valued
 // logic ("Introduction to Metamathematics", 1952, §64): for each binding of the positive atoms'
 // plain columns, extended by the equalities, a literal is true, false, or unknown if it overflows.
-// The overflow is reached in the scenarios in which no literal is false. An instance with an
-// undefined expression (x/0) does not exist.
+// The overflow is reached in the scenarios in which no literal is false. A division by zero counts
+// as an overflow.
 
 // inspectOverflows re-evaluates the rules that were marked as overflowing.
 func (m *machine) inspectOverflows() {
@@ -33,8 +33,11 @@ func (m *machine) inspectRule(r *rule) {
 	if r.overflowPlan == nil {
 		return
 	}
-	m.reached = circuit.False
+	m.reached, m.reachedZero = circuit.False, circuit.False
 	m.apply(r.overflowPlan)
+	if m.reachedZero != circuit.False {
+		m.overflows = append(m.overflows, Overflow{Rule: r.ID, Time: m.now, Lit: m.reachedZero, ByZero: true})
+	}
 	if m.reached != circuit.False {
 		m.overflows = append(m.overflows, Overflow{Rule: r.ID, Time: m.now, Lit: m.reached})
 	}
@@ -54,11 +57,12 @@ type binding struct {
 	arithmetic arithmetic
 }
 
-// inspect checks one rule instance for overflow, and adds its condition to m.reached if it
-// overflows. The join has bound only the variables that are direct arguments of positive atoms.
+// inspect checks one rule instance for overflow, and adds its condition to m.reached or
+// m.reachedZero if it overflows. The join has bound only the variables that are direct arguments of
+// positive atoms.
 func (m *machine) inspect(r *rule) {
 	b := &binding{m: m, r: r, known: slices.Repeat([]outcome{unassigned}, len(r.Vars))}
-	b.arithmetic = arithmetic{b.variable, m.options.MaxInteger}
+	b.arithmetic = arithmetic{variable: b.variable, limit: m.options.MaxInteger}
 	for _, i := range r.positives {
 		for _, a := range r.Body[i].Atom.Args {
 			if a.Kind == datalog.Variable {
@@ -75,7 +79,11 @@ func (m *machine) inspect(r *rule) {
 	lits := len(m.lits)
 	reached, overflowed := b.evaluate()
 	if reached && overflowed && b.located() {
-		m.reached = m.circuit.Or(m.reached, m.circuit.And(m.lits...))
+		condition := &m.reached
+		if b.arithmetic.byZero {
+			condition = &m.reachedZero
+		}
+		*condition = m.circuit.Or(*condition, m.circuit.And(m.lits...))
 	}
 	m.lits = m.lits[:lits]
 }
@@ -145,11 +153,11 @@ func (b *binding) variable(v datalog.VarID) (int64, outcome) {
 func (b *binding) evaluate() (holds, overflowed bool) {
 	m := b.m
 	holds = true
-	// note records the outcome of a term, and reports whether it has a value. An undefined or
+	// note records the outcome of a term, and reports whether it has a value. An
 	// unassigned term rules out the instance. An overflow only leaves its literal undecided.
 	note := func(o outcome) bool {
 		overflowed = overflowed || o == overflow
-		if o == undefined || o == unassigned {
+		if o == unassigned {
 			holds = false
 		}
 		return o == defined

@@ -240,6 +240,8 @@ func (s *Stepper) failed() error {
 		err := &OverflowError{Rule: r.ID, Time: s.clock.present, Pos: r.Pos}
 		if r.Aborts {
 			err.Reason, err.Fix = m.overflows[0].Reason, m.program.AbortFix(r.Rule)
+		} else if m.overflows[0].ByZero {
+			err.Reason, err.Fix = fmt.Sprintf("division by zero at time %d", err.Time), datalog.DivisionFix
 		}
 		return err
 	}

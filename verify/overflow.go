@@ -28,6 +28,12 @@ func overflowError(p *datalog.Program, r reachedOverflow, bits int) error {
 			abort: p.Relations[rule.Head.Relation].Abort,
 		}
 	}
+	if r.overflow.ByZero {
+		return &ProgramError{
+			Text: fmt.Sprintf("division by zero in this rule at time %d", r.overflow.Time),
+			Pos:  p.Rules[r.overflow.Rule].Pos, Scenario: r.scenario, Fix: datalog.DivisionFix,
+		}
+	}
 	return &ProgramError{
 		Text:     fmt.Sprintf("%d-bit integer overflow in this rule at time %d", bits, r.overflow.Time),
 		Pos:      p.Rules[r.overflow.Rule].Pos,

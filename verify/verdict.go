@@ -160,6 +160,9 @@ func (e *ProgramError) Code() string {
 	if e.abort != nil {
 		return e.abort.Code
 	}
+	if e.Fix == datalog.DivisionFix {
+		return "division"
+	}
 	if e.Fix != "" {
 		return "part"
 	}

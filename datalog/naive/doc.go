@@ -8,7 +8,7 @@
 // stratum; then, except at EOT, the inductive and asynchronous rules run.
 //
 // A rule instance is a choice of one tuple for each positive atom. That determines every variable,
-// so rule, time and premises identify it; see [Firing]. instance.go defines undefined and
+// so rule, time and premises identify it; see [Firing]. instance.go defines
 // overflowing expressions.
 //
 // The package neither searches scenarios nor explains absent tuples.

@@ -10,10 +10,9 @@ import (
 type status uint8
 
 const (
-	unbound   status = iota // a variable in it has no value yet
-	known                   // it has a value
-	poison                  // it overflows 64 bits
-	undefined               // it divides by zero
+	unbound status = iota // a variable in it has no value yet
+	known                 // it has a value
+	poison                // it overflows 64 bits, or divides by zero
 )
 
 // binding gives the variables of a rule their values.
@@ -22,11 +21,11 @@ type binding []assigned
 // assigned is a variable's value and status.
 type assigned struct {
 	value  datalog.Value
-	status status // never undefined
+	status status
 }
 
-// eval evaluates a term. undefined takes precedence over unbound, and unbound over poison, so the
-// result does not depend on operand order.
+// eval evaluates a term. unbound takes precedence over poison, so the result does
+// not depend on operand order.
 func (b binding) eval(t datalog.Term) (datalog.Value, status) {
 	switch t.Kind {
 	case datalog.Constant:
@@ -40,13 +39,9 @@ func (b binding) eval(t datalog.Term) (datalog.Value, status) {
 	right, rs := b.eval(*t.Right)
 	divides := t.Op == datalog.Div || t.Op == datalog.Rem
 	switch {
-	case ls == undefined || rs == undefined:
-		return datalog.Value{}, undefined
-	case divides && rs == known && right.Number() == 0:
-		return datalog.Value{}, undefined
 	case ls == unbound || rs == unbound:
 		return datalog.Value{}, unbound
-	case ls == poison || rs == poison:
+	case ls == poison || rs == poison || (divides && right.Number() == 0):
 		return datalog.Value{}, poison
 	}
 	return fits(calculate(t.Op, left.Number(), right.Number()))

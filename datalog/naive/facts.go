@@ -32,7 +32,7 @@ type Message struct {
 	Arrivals []int // the times at which it arrives, up to EOT
 }
 
-// Overflow records that a rule overflowed 64 bits at a time; for a sum of messages, the time before
+// Overflow records that a rule overflowed or divided by zero at a time; for a sum of messages, the time before
 // they arrive. The head is not derived, and the run continues.
 type Overflow struct {
 	Rule, Time int

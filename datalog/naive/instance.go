@@ -7,14 +7,15 @@ import (
 	"molly/datalog"
 )
 
-// A rule instance is evaluated in four steps.
+// A rule instance is evaluated in three steps.
 //
 //  1. Each positive atom takes a tuple that matches its variables, constants and wildcards.
 //  2. Equalities bind the remaining variables.
-//  3. If any expression of the rule, including its head, is undefined, the instance does not exist.
-//  4. The other literals must hold: comparisons, negated atoms, and the computed columns of
+//  3. The other literals must hold: comparisons, negated atoms, and the computed columns of
 //     positive atoms. One that uses an overflowed value is undecided. If none is false but some
 //     value overflowed, the instance is an [Overflow] and derives nothing.
+//
+// A division by zero counts as an overflow.
 
 // Instance is a rule instance, identified by the tuples of its positive atoms.
 type Instance struct {
@@ -170,7 +171,7 @@ func (p Pattern) Matches(t Tuple) bool {
 	return true
 }
 
-// Judge performs steps 3 and 4, evaluating the literals that the choice of premises left open. For
+// Judge performs step 3, evaluating the literals that the choice of premises left open. For
 // a negated atom it calls present, which reports whether some tuple certainly matches.
 func (i Instance) Judge(present func(datalog.Atom, Pattern) bool) Judgement {
 	poisoned := false
@@ -179,9 +180,6 @@ func (i Instance) Judge(present func(datalog.Atom, Pattern) bool) Judgement {
 		v, s := i.binding.eval(t)
 		poisoned = poisoned || s == poison
 		return v, s == known
-	}
-	if i.undefined() {
-		return Fails
 	}
 	for _, a := range i.Rule.Head.Args {
 		value(a.Term) // only to detect an overflow
@@ -217,34 +215,6 @@ func (i Instance) Judge(present func(datalog.Atom, Pattern) bool) Judgement {
 		return Overflowed
 	}
 	return Holds
-}
-
-// undefined reports whether an expression of the rule is undefined under the
-// instance's binding.
-func (i Instance) undefined() bool {
-	undef := func(t datalog.Term) bool {
-		_, s := i.binding.eval(t)
-		return s == undefined
-	}
-	for _, a := range i.Rule.Head.Args {
-		if undef(a.Term) {
-			return true
-		}
-	}
-	for _, l := range i.Rule.Body {
-		if l.Kind == datalog.Comparison {
-			if undef(l.Left) || undef(l.Right) {
-				return true
-			}
-			continue
-		}
-		for _, a := range l.Atom.Args {
-			if undef(a) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // pattern evaluates the columns of a negated atom. It returns false if one has no value.

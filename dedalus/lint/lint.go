@@ -54,7 +54,7 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 // evaluatedCodes are the findings that require evaluation; commandCodes are warnings that other commands
 // can give although lint does not.
 var (
-	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "no-return", "racing-updates", "silent-node", "unreachable", "wide-excuse"}
+	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "negative-remainder", "no-header", "no-node", "no-return", "racing-updates", "silent-node", "unreachable", "wide-excuse"}
 	commandCodes   = []string{"inferred-nodes", "second-opinion", "stale-figure", "two-headers", "unfinished", "vacuous"}
 )
 
@@ -74,7 +74,8 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 	for _, check := range []func() error{
 		l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState,
 		l.racingUpdates, l.hiddenWaits, l.missingReturns, l.searching((*verify.World).ReusedIDs),
-		l.searching((*verify.World).TimerResets),
+		l.searching((*verify.World).TimerResets), l.searching((*verify.World).NegativeRemainders),
+		l.searching((*verify.World).OrphanedParts),
 	} {
 		var wrong *verify.ProgramError
 		switch err := check(); {

@@ -74,6 +74,11 @@ var commonMistakes = []mistake{
 	{when: foundPair("&", "&"), hint: commaHint, fix: replaceByComma(2)},
 	{when: found("&"), hint: commaHint, fix: replaceByComma(1)},
 	{when: found("|"), hint: disjunctionHint},
+	{
+		when: func(s stuck) bool { return s.at("%") && (len(s.before) == 0 || s.beginsLine() || s.follows(",", ":-")) },
+		hint: commentHint,
+		fix:  replaceBy("//", 1),
+	},
 	{when: found("#"), hint: commentHint, fix: replaceBy("//", 1)},
 	{
 		when: func(s stuck) bool { return s.at("@") && s.inside() },

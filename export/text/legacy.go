@@ -30,6 +30,9 @@ func LegacyScope(scope certify.Scope) string {
 	if scope.LegacyBranches {
 		covered = append(covered, "an earlier model, in which a ghost rule with an aggregate and `or`\nalso fires during a pause")
 	}
+	if scope.LegacyDivision {
+		covered = append(covered, "an earlier model, in which a division by zero discards the rule instance")
+	}
 	if scope.MergedCopies {
 		covered = append(covered, "an earlier model, in which a queue merges equal messages of one sender\neven under async=reliable")
 	}

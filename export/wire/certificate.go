@@ -95,7 +95,7 @@ func (c CheckCertificate) Within(scope certify.Scope) CheckCertificate {
 		c.Language = 1
 	}
 	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults || scope.DueTimes || scope.LegacyQueues || scope.LegacyBranches ||
-		scope.MergedCopies || scope.Release7 || scope.FirstEdition
+		scope.MergedCopies || scope.Release7 || scope.FirstEdition || scope.LegacyDivision
 	c.LegacyQueues = scope.LegacyQueues
 	return c
 }

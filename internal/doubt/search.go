@@ -164,8 +164,18 @@ func (c *passChecks) checks() []passCheck {
 		{"timer-reset", c.resetTimers, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
 			return w.TimerResets(ctx, c.strategy)
 		}},
+		{"negative-remainder", c.signedRemainders, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+			return w.NegativeRemainders(ctx, c.strategy)
+		}},
+		{"no-header", c.separableParts, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+			return w.OrphanedParts(ctx, c.strategy)
+		}},
 	}
 }
+
+func (c *passChecks) signedRemainders() int { return len(c.source.SignedRemainders()) }
+
+func (c *passChecks) separableParts() int { return len(c.source.SeparableParts(c.runs.Spec)) }
 
 func (c *passChecks) crashedStates() int {
 	if c.runs.Spec.Crashes == 0 {

@@ -82,7 +82,9 @@ func bind(source *dedalus.Program, b Bounds, prepared *datalog.Program) *dedalus
 // A scheduler replaces its failure model, and each node has its own clock.
 func OfSteps(source *dedalus.Program, nodes []string, steps int) verify.Doubts {
 	warnings := slices.Concat(source.Warnings(), source.UnboundedWarnings(settingOf(source, failure.Spec{}, nodes)))
-	warnings = slices.DeleteFunc(warnings, func(d dedalus.Diagnostic) bool { return d.Code == "no-skew" })
+	warnings = slices.DeleteFunc(warnings, func(d dedalus.Diagnostic) bool {
+		return d.Code == "no-skew" || d.Code == "included-faults"
+	})
 	if steps > 0 {
 		late := slices.DeleteFunc(source.Horizon(steps), func(d dedalus.Diagnostic) bool { return d.Code != "horizon" })
 		warnings = append(warnings, late...)

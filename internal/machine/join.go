@@ -74,7 +74,9 @@ type join struct {
 	db, absent database
 	env        []value
 	cells      []value
-	overflow   bool // an expression of the current binding has overflowed
+	// problem is set if an expression of the current binding has no value. The expression is then unbound, and
+	// cannot make a premise false.
+	problem string
 	// failed, if set, receives the index of each premise that rejects a partial binding.
 	failed func(premise int)
 }
@@ -94,35 +96,36 @@ func (j *join) run(i int) {
 		j.emit()
 		return
 	}
-	held, overflow := false, j.overflow
+	held, problem := false, j.problem
 	if p := &j.rule.body[i]; p.kind == datalog.Comparison {
 		held = j.compare(p, i)
 	} else {
 		held = j.match(p, i)
 	}
-	j.overflow = overflow
+	j.problem = problem
 	if !held && j.failed != nil {
 		j.failed(i)
 	}
 }
 
 func (j *join) emit() {
-	start, overflow := len(j.cells), j.overflow
+	start, problem := len(j.cells), j.problem
 	for i := range j.rule.result {
 		t := &j.rule.result[i]
 		if v, ok := j.plain(t); ok {
 			j.cells = append(j.cells, v)
 			continue
 		}
-		v, defined := j.column(t)
-		if !defined || (v == large && !j.upper) {
-			j.cells, j.overflow = j.cells[:start], overflow
+		v := j.column(t)
+		if v == large && !j.upper {
+			j.cells, j.problem = j.cells[:start], problem
 			return
 		}
 		j.cells = append(j.cells, v)
 	}
-	if j.overflow {
-		j.machine.fail(fmt.Errorf("64-bit integer overflow in the rule at %s", j.rule.Pos.Short()))
+	if j.problem != "" {
+		j.cells = j.cells[:start]
+		j.machine.fail(fmt.Errorf("%s in the rule at %s", j.problem, j.rule.Pos.Short()))
 	} else if len(j.cells) > maxRows*len(j.rule.result) {
 		j.machine.fail(fmt.Errorf("the rule at %s derives too many tuples in one step", j.rule.Pos.Short()))
 	}
@@ -133,24 +136,34 @@ func (j *join) match(p *premise, i int) (held bool) {
 	var buffer [12]value
 	pattern := buffer[:0]
 	for k := range p.args {
-		v, defined := j.plain(&p.args[k])
-		if !defined {
-			v, defined = j.column(&p.args[k])
-		}
-		if !defined {
-			return false
+		v, ok := j.plain(&p.args[k])
+		if !ok {
+			v = j.column(&p.args[k])
 		}
 		pattern = append(pattern, v)
 	}
 	if p.kind == datalog.Negative {
 		s := j.absent[p.relation]
-		if j.machine.nextMatch(s, 0, pattern) < s.Len() {
+		if j.machine.nextMatch(s, 0, pattern) < s.Len() && !j.undecided(p, pattern) {
 			return false
 		}
 		j.run(i + 1)
 		return true
 	}
 	return j.scan(p, pattern, i)
+}
+
+// undecided reports whether a column of a negated atom has no value.
+func (j *join) undecided(p *premise, pattern []value) bool {
+	if j.problem == "" {
+		return false
+	}
+	for k, v := range pattern {
+		if v == unbound && p.args[k].kind != datalog.Wildcard {
+			return true
+		}
+	}
+	return false
 }
 
 // binding is a column of an atom whose variable has no value yet.
@@ -208,23 +221,21 @@ func (j *join) bind(free []binding, row []value) bool {
 
 // compare tests a comparison, or binds the unbound side of an equality.
 func (j *join) compare(p *premise, i int) bool {
-	overflowed := j.overflow
-	x, definedX := j.evaluate(&p.args[0])
-	y, definedY := j.evaluate(&p.args[1])
+	x, y := j.evaluate(&p.args[0]), j.evaluate(&p.args[1])
+	open := &p.args[0]
+	if y == unbound {
+		open = &p.args[1]
+	}
 	switch {
-	case !definedX || !definedY:
-		return false
-	case x == unbound || y == unbound:
-		slot := p.args[0].slot
-		if y == unbound {
-			slot = p.args[1].slot
+	case x != unbound && y != unbound:
+		if !j.holds(x, p.op, y) {
+			return false
 		}
-		j.env[slot] = max(x, y)
+	case p.op == datalog.Equal && open.kind == datalog.Variable:
+		j.env[open.slot] = max(x, y)
 		j.run(i + 1)
-		j.env[slot] = unbound
+		j.env[open.slot] = unbound
 		return true
-	case j.overflow == overflowed && !j.holds(x, p.op, y):
-		return false
 	}
 	j.run(i + 1)
 	return true
@@ -252,12 +263,12 @@ func (j *join) plain(t *term) (v value, ok bool) {
 }
 
 // column evaluates a term for a column of a tuple.
-func (j *join) column(t *term) (value, bool) {
-	v, defined := j.evaluate(t)
-	if j.ceiling > 0 {
+func (j *join) column(t *term) value {
+	v := j.evaluate(t)
+	if j.ceiling > 0 && v != unbound {
 		v = j.widen(v)
 	}
-	return v, defined
+	return v
 }
 
 func (j *join) widen(v value) value {
@@ -267,20 +278,19 @@ func (j *join) widen(v value) value {
 	return v
 }
 
-// evaluate returns the value of a term, and false after a division by zero.
-func (j *join) evaluate(t *term) (value, bool) {
+// evaluate returns the value of a term, or unbound if it has none.
+func (j *join) evaluate(t *term) value {
 	switch t.kind {
 	case datalog.Variable:
-		return j.env[t.slot], true
+		return j.env[t.slot]
 	case datalog.Constant:
-		return t.value, true
+		return t.value
 	case datalog.Wildcard:
-		return unbound, true
+		return unbound
 	}
-	x, definedX := j.evaluate(t.left)
-	y, definedY := j.evaluate(t.right)
-	if !definedX || !definedY {
-		return 0, false
+	x, y := j.evaluate(t.left), j.evaluate(t.right)
+	if x == unbound || y == unbound {
+		return unbound
 	}
 	if x == large || y == large {
 		other := max(x, y)
@@ -288,12 +298,19 @@ func (j *join) evaluate(t *term) (value, bool) {
 		if !staysLarge && (other != large || (t.op != datalog.Add && t.op != datalog.Mul)) {
 			j.machine.fail(errImprecise)
 		}
-		return large, true
+		return large
 	}
 	a, b := j.machine.get(x).Number(), j.machine.get(y).Number()
 	n, defined := t.op.Apply(a, b)
-	j.overflow = j.overflow || t.op.Overflows(a, b)
-	return j.machine.id(datalog.Int(n)), defined
+	switch {
+	case !defined:
+		j.problem = "division by zero"
+	case t.op.Overflows(a, b):
+		j.problem = "64-bit integer overflow"
+	default:
+		return j.machine.id(datalog.Int(n))
+	}
+	return unbound
 }
 
 // derive returns the exact result of a rule.

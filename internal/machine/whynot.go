@@ -212,8 +212,7 @@ func (w *WhyNot) instance(id datalog.RelID, db database, pattern []value) (*rule
 
 // closeness rates a failing comparison below 1, and higher if its sides are closer.
 func (j *join) closeness(p *premise) float64 {
-	x, _ := j.evaluate(&p.args[0])
-	y, _ := j.evaluate(&p.args[1])
+	x, y := j.evaluate(&p.args[0]), j.evaluate(&p.args[1])
 	return 0.1 / (1 + math.Abs(float64(j.machine.get(x).Number())-float64(j.machine.get(y).Number())))
 }
 

@@ -53,14 +53,26 @@ type Scope struct {
 	MergedCopies   bool // it holds only for [datalog.Program.WithMergedCopies]
 	Release7       bool // it holds only for [datalog.Program.AsRelease7]
 	FirstEdition   bool // it omits the invariants that a bundled spec has gained since release 0.10.0
+	LegacyDivision bool // it holds only for [dedalus.Program.LegacyDivision]
 }
 
 // CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
 // the meaning of the language that they were written for, so the current one is tried first.
 func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (scope Scope, err error) {
 	issued := edition.Matching(ctx, program, Identity, c.Program)
+	scope, err = c.checkAnyMeaning(ctx, issued, lrat)
+	if old := issued.LegacyDivision(); old != nil && isInvalid(err) {
+		if oldScope, oldErr := c.checkAnyMeaning(ctx, old, lrat); !isInvalid(oldErr) {
+			scope, err = oldScope, oldErr
+			scope.LegacyDivision = true
+		}
+	}
 	scope.FirstEdition = issued != program
-	program = issued
+	return scope, err
+}
+
+// checkAnyMeaning checks a certificate, and retries a rejected one under the earlier meanings of faults and declarations.
+func (c *Certificate) checkAnyMeaning(ctx context.Context, program *dedalus.Program, lrat io.Writer) (scope Scope, err error) {
 	// The evidence applies only to the source and constants that it was issued for.
 	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program)); err != nil {
 		return scope, err
@@ -275,7 +287,7 @@ func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 		if rule := &k.program.Rules[r.Overflows[0].Rule]; rule.Aborts {
 			return invalid("the run of %v has an error at %s: the program has no result", s, rule.Pos.Short())
 		}
-		return invalid("64-bit integer overflow in the run of %v: the program has no result", s)
+		return invalid("64-bit integer overflow or division by zero in the run of %v: the program has no result", s)
 	}
 	var violated []string
 	for _, t := range k.violations(r) {

@@ -64,7 +64,7 @@ func ReadShipped(l dedalus.Loader, name string) (*File, error) {
 
 func read(ctx context.Context, name, text string, load func(...string) (*dedalus.Program, dedalus.Diagnostics)) *File {
 	comments := dedalus.Comments(ctx, name, text)
-	if utf8.ValidString(text) && !Has(comments) {
+	if utf8.ValidString(text) && !Has(comments) && !dedalus.HasStrayComment(name, text) {
 		return nil
 	}
 	f := &File{Name: name}

@@ -1,8 +1,25 @@
 package randprog
 
-import "fmt"
+import (
+	"fmt"
+	"regexp"
+	"slices"
+)
 
-// computed returns an expression that is only compared, so it may be large or undefined.
+// smallDivisor matches a division by a variable or a difference. The divisors of [generator.large] do not match.
+var smallDivisor = regexp.MustCompile(`[/%] ([A-Z]\w*|\(\w+ - \w+\))`)
+
+// divisionGuards returns the premises that keep a rule from dividing by zero, which is an error like an overflow.
+func divisionGuards(rule string) (guards []string) {
+	for _, m := range smallDivisor.FindAllStringSubmatch(rule, -1) {
+		if guard := m[1] + " != 0"; !slices.Contains(guards, guard) {
+			guards = append(guards, guard)
+		}
+	}
+	return guards
+}
+
+// computed returns an expression that is only compared, so it may be large.
 func (g *generator) computed(bound []string) string {
 	x, y := pick(g, bound...), pick(g, bound...)
 	if !g.o.NoOverflow && g.chance(0.08) {
@@ -19,7 +36,7 @@ func (g *generator) computed(bound []string) string {
 	)
 }
 
-// large returns an expression that may overflow.
+// large returns an expression that may overflow or divide by zero.
 func (g *generator) large(x, y string) string {
 	n := pick(g, "4611686018427387904", "3074457345618258603", "-9223372036854775807")
 	return pick(g,

@@ -109,6 +109,7 @@ func (g *generator) fact(rel *relation, time int, args ...string) {
 // rule adds a rule, ignoring empty premises.
 func (g *generator) rule(head string, body ...string) {
 	body = slices.DeleteFunc(body, func(l string) bool { return l == "" })
+	body = append(body, divisionGuards(head+" :- "+strings.Join(body, ", "))...)
 	rule := fmt.Sprintf("%s :- %s;", head, strings.Join(body, ", "))
 	if !slices.Contains(g.rules, rule) {
 		g.rules = append(g.rules, rule)

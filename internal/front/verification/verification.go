@@ -43,8 +43,8 @@ func SettingNotes(q *molly.Question) (list dedalus.Diagnostics) {
 	return append(list, q.Overridden...)
 }
 
-// IgnoredDirective reports a directive that only an included file has. Without bounds such a program
-// runs under the default failure model, and could pass where the included file fails.
+// IgnoredDirective returns a note if only an included file has a directive. If that enables faults,
+// the problem also has the warning included-faults, which withholds a pass.
 func IgnoredDirective(p *molly.Program) dedalus.Diagnostics {
 	if p.Settings().Pos.IsValid() {
 		return nil

@@ -165,6 +165,9 @@ func Rewrite(s *unit.Desugaring, c *ast.Clause) []*ast.Clause {
 		for _, l := range k.Premises {
 			counting.Body = append(counting.Body, plainPremise(k, l))
 		}
+		if k.Binds && divides(k.Premises) {
+			counting.Body = append(counting.Body, guards(c, k.Premises)...)
+		}
 		k.Result.Name = ast.FreshName(taken, "Count")
 		list = append(list, counting)
 		if premise := k.Result.Premise(datalog.Positive, total, with(k.Result)); k.Binds && located {
@@ -180,7 +183,11 @@ func Rewrite(s *unit.Desugaring, c *ast.Clause) []*ast.Clause {
 		counting.Name = s.Helper(c.Name, datalog.NonzeroHelper)
 		counting.Body = slices.Insert(counting.Body, 0, group)
 		none := c.Premise(datalog.Negative, counting.Name, with(&ast.Expr{Span: c.Span, Kind: datalog.Wildcard}))
-		list = append(list, c.Rule(name, key, given...),
+		groups := given
+		if divides(given) || divides(k.Premises) {
+			groups = slices.Concat(given, guards(c, given))
+		}
+		list = append(list, c.Rule(name, key, groups...),
 			c.Rule(total, with(k.Result), c.Premise(datalog.Positive, counting.Name, with(k.Result))),
 			c.Rule(total, with(c.Constant(datalog.Int(0))), group, none))
 	}

@@ -60,7 +60,7 @@ func decidedBy(pairs []*ast.Literal, column int) (list []*ast.Literal) {
 	for _, l := range pairs[column+1:] {
 		for _, e := range []*ast.Expr{l.Left, l.Right} {
 			if e.Kind == datalog.Expression {
-				add(e, datalog.Equal, e) // e == e keeps the expression, so that division by zero still discards the binding
+				add(e, datalog.Equal, e) // e == e keeps the expression, so that an overflow or a division by zero is still an error
 			}
 		}
 	}

@@ -21,10 +21,18 @@ import (
 // checkIssued checks a proof for the edition of the bundled specs that it names.
 func (c *Proof) checkIssued(ctx context.Context, p *dedalus.Program, hints Hints) (checked Checked, err error) {
 	issued := edition.Matching(ctx, p, certify.Identity, c.Program)
-	if c.byCircuit() { // the other kinds of proofs are younger than every change of meaning
-		checked, err = c.checkAnyMeaning(ctx, issued, hints)
-	} else {
-		checked, err = c.check(ctx, issued, hints)
+	check := c.check
+	if c.byCircuit() { // the other kinds of proofs are younger than every change of meaning, except that of division
+		check = c.checkAnyMeaning
+	}
+	checked, err = check(ctx, issued, hints)
+	_, rejected := err.(*certify.InvalidError)
+	if old := issued.LegacyDivision(); old != nil && rejected {
+		oldChecked, oldErr := check(ctx, old, hints)
+		if _, rejected = oldErr.(*certify.InvalidError); !rejected {
+			checked, err = oldChecked, oldErr
+			checked.Scope.LegacyDivision = true
+		}
 	}
 	checked.Scope.FirstEdition = issued != p
 	return checked, err
