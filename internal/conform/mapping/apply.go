@@ -306,7 +306,6 @@ func (a *application) calculate(left *Value, e *expr, right *Value) *Value {
 	op := datalog.Operator(e.op)
 	n, defined := op.Apply(x, y)
 	if !defined {
-		a.fail(e, "division by zero in %d %c %d", x, e.op, y)
 		return &missing
 	}
 	if op.Overflows(x, y) {
