@@ -312,7 +312,7 @@ func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*pro
 	}
 	r, err := decide.Prove(ctx, p.Datalog(), how)
 	if err == nil {
-		doubt.CheckProof(ctx, p.Program, r)
+		doubt.CheckProof(ctx, q.Source().Program, r)
 	}
 	return r, err
 }

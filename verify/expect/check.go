@@ -73,7 +73,7 @@ func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Prog
 // searchSource is like CheckSource but also returns the verdict, if any.
 func (e Expectation) searchSource(ctx context.Context, p *dedalus.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
 	p = e.Program(p)
-	e.source = p
+	e.source = p.WithGiven(e.given)
 	return e.search(ctx, p.Datalog())
 }
 

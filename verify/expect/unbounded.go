@@ -162,7 +162,7 @@ func (e Expectation) Prove(ctx context.Context, p *dedalus.Program) (r *prove.Re
 // proveSource is like CheckSource but also returns the result of the proof.
 func (e Expectation) proveSource(ctx context.Context, p *dedalus.Program) (r *prove.Result, found Outcome, difference string, err error) {
 	p = e.Program(p)
-	e.source = p
+	e.source = p.WithGiven(e.given)
 	r, found, difference, err = e.prove(ctx, p.Datalog())
 	if err == nil && e.needsSettle(ctx, p, r) {
 		difference += "; it is proved if crashes stop too, as verify assumes: add settle=yes"
