@@ -19,7 +19,6 @@ const codeIncludedFaults = "included-faults"
 type includer struct {
 	clause   ast.Span
 	settings Settings // of its directive
-	bundled  bool
 }
 
 // includedDirective is the directive of an included file.
@@ -36,9 +35,7 @@ func (ld *loading) readDirectives(s *source, comments []syntax.Token) Settings {
 	}
 	var own directives
 	own.read(ld.Reporter, comments)
-	// The directive of a bundled spec is complete, whatever the spec includes.
-	decided := slices.ContainsFunc(ld.includers, func(i includer) bool { return i.bundled && i.settings.Pos.IsValid() })
-	if own.settings.Pos.IsValid() && !decided {
+	if own.settings.Pos.IsValid() {
 		ld.included = append(ld.included, includedDirective{own.settings, slices.Clone(ld.includers)})
 	}
 	return own.settings

@@ -159,7 +159,7 @@ func (ld *loading) read(s *source) {
 			unparsed(ld.Reporter, c.Problem())
 			schema.NoteUnparsedSchemas(ld.Unit, c)
 		case n.Include != nil:
-			ld.includers = append(ld.includers, includer{ast.SpanOf(*n.Include), own, s.bundled})
+			ld.includers = append(ld.includers, includer{ast.SpanOf(*n.Include), own})
 			ld.include(s, n)
 			ld.includers = ld.includers[:len(ld.includers)-1]
 		case n.Head == nil:

@@ -191,7 +191,7 @@ func TestOverflowBesideNegation(t *testing.T) {
 		`p(N, X), n(N, Y), Y < 7`:           false,
 		`p(N, X), n(N, Y), Y <= 7`:          true,
 		`p(N, X), notin r(N, X * 4)`:        true, // the negated premise overflows too
-		`p(N, X), n(N, X / 0)`:              false,
+		`p(N, X), n(N, X / 0)`:              true,
 	} {
 		e, err := New(programOf(t, facts+`big(N, X * 4) :- `+body+`;`), []string{"a"}, Options{})
 		if err != nil {

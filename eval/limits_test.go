@@ -79,7 +79,7 @@ func TestMaxInteger(t *testing.T) {
 		{`q(N, X) :- p(N, X), X < 9, X * 700000000 < 2147483647;`, false},
 		{`q(N, X) :- p(N, X), notin p(N, X + 1), X > 9;`, true},
 		{`q(N, X) :- p(N, X), p(N, -1 - X - 1);`, true},
-		{`q(N, X) :- p(N, X), X / 0 + X * 2 > 1;`, false},
+		{`q(N, X) :- p(N, X), X / 0 + X * 2 > 1;`, true},
 		{`q(N, sum<X>) :- p(N, X), X < 0;`, false},
 		{`q(N, sum<X>) :- p(N, X), X != 2;`, true}, // 2147483644, but the absolute values overflow
 		{`got(M, X)@async :- p(N, X), to(N, M), X != 2; q(N, sum<X>) :- got(N, X);`, true},

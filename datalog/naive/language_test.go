@@ -144,7 +144,11 @@ func TestOverflow(t *testing.T) {
 		`q(N,Y) :- p(N,X), Y == X*2, Y == 4;`:                  {true, "a,4"},
 		`q(N,Y) :- p(N,X), Y == 4, Y == X*2, X < 9;`:           {false, "a,4"},
 		`q(N,X) :- p(N,X), Y == X*2, 1/X > -9;`:                {true, "a,-1 a,2"},
-		`q(N,X) :- p(N,X), X*4 % (X-4611686018427387904) > 9;`: {false, ""},
+		`q(N,X) :- p(N,X), X*4 % (X-4611686018427387904) > 9;`: {true, ""},
+		`q(N,4/X) :- p(N,X), X < 9;`:                           {true, "a,-4 a,2"},
+		`q(N,4/X) :- X != 0, p(N,X), X < 9;`:                   {false, "a,-4 a,2"},
+		`q(N,Y) :- p(N,X), Y == 4%X, Y > 9;`:                   {true, ""},
+		`q(N,X) :- p(N,X), X < 9, notin p(N,4/X);`:             {true, "a,-1"},
 		`q(N,sum<X>) :- p(N,X), p(N,_);`:                       {true, ""},
 		`q(N,sum<X>) :- p(N,X), X != 2;`:                       {false, "a,4611686018427387903"},
 		`q("zz",X*2)@async :- p(N,X);`:                         {false, ""}, // at EOT nothing is sent

@@ -221,7 +221,7 @@ func (g *generator) declare(id int) {
 
 // operand returns one of the variables A to D, or a function of one.
 func (g *generator) operand() string {
-	return fmt.Sprintf(g.of("%c", "%c", "%c", "%c", "%c", "%c", "%c", "(%c + 1) %% 4", "2 / %c"), 'A'+g.IntN(4))
+	return fmt.Sprintf(g.of("%c", "%c", "%c", "%c", "%c", "%c", "%c", "(%c + 1) %% 4", "2 / (%c + 1)"), 'A'+g.IntN(4))
 }
 
 func (g *generator) rule(id int, deletes bool) {
