@@ -96,11 +96,9 @@ func (s renaming) embeds(premises, given []Literal, attempts *int) bool {
 // WithOrphanedParts returns a program whose only invariant is violated in the round after a part is sent
 // without its header. The premise of such a violation has the sender, followed by the part.
 func (p *Program) WithOrphanedParts(d *Part) *Program {
-	w := p.probing(d.Relation)
-	header, part := w.leaving(d.Header), w.leaving(d.Relation)
-	e, orphaned := w.enclosure(d), w.partHelper(d.Relation, OrphanedHelper, d.Relation)
+	w, orphaned := p.detecting("orphaned.part", append([]Type{Text}, p.Relations[d.Relation].Types...)...)
+	header, part, e := w.leaving(d.Header), w.leaving(d.Relation), w.enclosure(d)
 	anyHeader := slices.Concat(e.sender, e.anyHeader(d))
 	w.add(Inductive, holds(orphaned, e.withPart()...), holds(part, e.withPart()...), not(holds(header, anyHeader...)))
-	w.add(Deductive, holds(w.Never, e.sender...), holds(orphaned, e.withPart()...))
 	return w.finish()
 }

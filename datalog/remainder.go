@@ -77,31 +77,31 @@ func (t Term) contains(part Term) bool {
 
 // WithNegativeRemainders returns a program whose only invariant is violated if a clause computes a negative
 // remainder while its other premises hold. The premise of such a violation has 0, the dividend and the
-// divisor. It returns nil if the clause has no such remainder.
+// divisor.
 func (p *Program) WithNegativeRemainders(clause Position) *Program {
-	w := p.withSameInputs()
-	w.Pre, w.Post = NoRelation, NoRelation
-	found := NoRelation
+	w, found := p.detecting("negative.remainder", Integer, Integer, Integer)
 	for _, r := range p.Rules {
 		if r.Pos != clause {
 			continue
 		}
 		for _, t := range r.remainders() {
-			if found == NoRelation {
-				w.Never = w.helper(r.Head.Relation, "probe", Integer)
-				found = w.helper(r.Head.Relation, "remainder", Integer, Integer, Integer)
-				x := w.tuple(found)
-				w.add(Deductive, holds(w.Never, x[0]), holds(found, x...))
-			}
 			if probe, ok := r.negativeRemainder(t, found); ok {
 				w.Rules = append(w.Rules, probe)
 			}
 		}
 	}
-	if found == NoRelation {
-		return nil
-	}
 	return w.finish()
+}
+
+// detecting returns a rewriter for a copy of p whose only invariant is that a new relation stays empty. That
+// is no helper, because its columns are not those of another relation.
+func (p *Program) detecting(name string, types ...Type) (w *rewriter, found RelID) {
+	w = p.withSameInputs()
+	found = w.relation(Relation{Name: name, Types: types})
+	w.Pre, w.Post, w.Never = NoRelation, NoRelation, w.relation(Relation{Name: name + ".probe", Types: types[:1]})
+	x := w.tuple(found)
+	w.add(Deductive, holds(w.Never, x[0]), holds(found, x...))
+	return w, found
 }
 
 // negativeRemainder returns a rule that records the operands of a remainder if it is negative. As with an

@@ -11,11 +11,7 @@ import (
 // like [World.Verify].
 func (w *World) NegativeRemainders(ctx context.Context, strategy Strategy) (list []Warning, err error) {
 	for _, clause := range w.program.SignedRemainders() {
-		probe := w.program.WithNegativeRemainders(clause)
-		if probe == nil {
-			continue
-		}
-		found, err := w.probeWith(ctx, probe, strategy, nil)
+		found, err := w.probeWith(ctx, w.program.WithNegativeRemainders(clause), strategy, nil)
 		if err != nil {
 			return list, err
 		}

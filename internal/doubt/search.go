@@ -60,10 +60,14 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	if len(checks) == 0 {
 		return list
 	}
-	ctx, cancel := meter.WithLimit(ctx, work)
+	limited, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
-	list = append(list, c.search(ctx, checks, effort)...)
-	return c.withoutFiniteWaits(ctx, list) // last, so that it takes no work from a search
+	list = append(list, c.search(limited, checks, effort)...)
+	list = c.withoutFiniteWaits(limited, list) // last, so that it takes no work from a search
+	if c.proof != nil {
+		list = c.withLateWarnings(ctx, list, work/samplingPart)
+	}
+	return list
 }
 
 func (c *passChecks) search(ctx context.Context, checks []passCheck, effort int) (list []verify.Warning) {
