@@ -16,9 +16,7 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 	bounds := doubt.Bounds{Spec: q.Spec, Nodes: q.Nodes, Open: q.open, Matter: q.boundsMatter()}
 	list := doubt.Static(context.Background(), q.Program.Program, bounds)
 	if q.singleRun { // it needs no faults but its own
-		return slices.DeleteFunc(list, func(d dedalus.Diagnostic) bool {
-			return d.Code == "inadmissible" || d.Code == "included-faults"
-		})
+		return slices.DeleteFunc(list, func(d dedalus.Diagnostic) bool { return d.Code == "inadmissible" })
 	}
 	return list
 }

@@ -43,7 +43,7 @@ func (c *passChecks) withLateWarnings(ctx context.Context, list []verify.Warning
 			continue
 		}
 		o := c.options()
-		how := prove.Options{Spec: o.Spec, Nodes: o.Nodes, MaxFacts: o.MaxFacts, Caps: proved.Caps}
+		how := prove.Options{Spec: o.Spec, Nodes: o.Nodes, MaxFacts: o.MaxFacts, Caps: proved.Caps, MaxValues: proved.MaxValues}
 		r, err := prove.Prove(ctx, s.probe.WithoutTransients(), how)
 		if err != nil || r.Verdict != prove.Counterexample {
 			continue
