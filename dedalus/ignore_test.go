@@ -29,7 +29,7 @@ func TestIgnore(t *testing.T) {
 		"p(\"a\", 1)@1;\nq(X) :- p(X, _); // lint:ignore syntax why // want ignore",
 		"p(\"a\", 1)@1;\nq(X) :- p(X, _); // lint:ignore unused-ignore why // want ignore",
 		"p(\"a\", 1)@1;\nq(X) :- p(X, _); // lint:ingore unread why // want ignore",
-		"p(\"a\", 1)@1;\nq(X) :- p(X, _); /* lint:ignore unread a block is no such comment */ // want unread",
+		"p(\"a\", 1)@1;\nq(X) :- p(X, _); /* lint:ignore unread a block is no such comment */ // want ignore",
 		"p(\"a\", 1)@1;\nq(X) :- p(X, _); // about lint:ignore // want unread",
 	} {
 		var want, got, lines []string
