@@ -65,16 +65,12 @@ func TestMalformedReportsOnlySyntax(t *testing.T) {
 	}
 }
 
-// A claim that is named like a node is not checked, so the program must not pass. A rule at that
-// node is an ordinary relation of a program that predates claims.
+// A claim that is named like a node is not checked, so the program must not pass.
 func TestClaimNamedLikeANode(t *testing.T) {
-	for rule, unchecked := range map[string]bool{`sometimes("a") :- p("b");`: true, `sometimes("a") :- p("a");`: false} {
-		p, found := dedalus.ParseString("t.ded", `p("a")@1; p("b")@1; never(N) :- p(N), now(N, 2);`+rule)
-		if p == nil {
-			t.Fatal(found)
-		}
-		if got := p.Unchecked(); (got != "") != unchecked {
-			t.Errorf("%s: got %q", rule, got)
+	for _, rule := range []string{`sometimes("a") :- p("b");`, `sometimes("a") :- p("a");`} {
+		_, found := dedalus.ParseString("t.ded", `p("a")@1; p("b")@1; never(N) :- p(N), now(N, 2);`+rule)
+		if found.HasErrors() || firstDoubt(found) == "" {
+			t.Errorf("%s: got %v, want a doubt", rule, found)
 		}
 	}
 }

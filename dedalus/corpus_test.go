@@ -52,17 +52,11 @@ func corpusView(p *dedalus.Program, diagnostics dedalus.Diagnostics, view, args 
 		writeDiagnostics(&b, p.Findings())
 		writeDiagnostics(&b, p.Suggestions())
 	case view == "doubts":
-		found := p.Findings()
-		for _, doubt := range [][2]string{
-			{"doubt", found.Doubt()}, {"dead invariant", found.DeadInvariant()}, {"no effect", found.NoEffect()},
-			{"unchecked", p.Unchecked()}, {"misspelled node", p.MisspelledNode(p.Settings().Nodes)},
-		} {
-			if doubt[1] != "" {
-				fmt.Fprintf(&b, "%s: %s\n", doubt[0], doubt[1])
-			}
+		if doubt := firstDoubt(p.Findings()); doubt != "" {
+			fmt.Fprintf(&b, "doubt: %s\n", doubt)
 		}
-		fmt.Fprintf(&b, "at load: %v; misspelled: %v; latched: %v; all: %v\n",
-			briefly(diagnostics.Warnings()), briefly(p.Misspelled()), briefly(p.Latched()), briefly(p.AllFindings()))
+		fmt.Fprintf(&b, "at load: %v; latched: %v; all: %v\n",
+			briefly(diagnostics.Warnings()), briefly(p.Latched()), briefly(p.AllFindings()))
 	case view == "print":
 		fmt.Fprintf(&b, "%slanguage %d; constants %v\n", p, p.Language(), p.Constants())
 		if old := p.Version1(); old != nil {

@@ -1,10 +1,21 @@
 package dedalus_test
 
 import (
+	"slices"
 	"testing"
 
 	"molly/dedalus"
 )
+
+// firstDoubt describes the first warning that can hide a violation, or returns "".
+func firstDoubt(list dedalus.Diagnostics) string {
+	for _, d := range list {
+		if d.Class() == dedalus.Doubt {
+			return d.Message + " (" + d.Pos.Short() + ")"
+		}
+	}
+	return ""
+}
 
 func TestDoubt(t *testing.T) {
 	const protocol = `// molly: nodes=shop,bank,repA
@@ -19,9 +30,6 @@ func TestDoubt(t *testing.T) {
 		`never(A) :- waits(A, B), holds(B, A);`:                                      false,
 		`never(K) :- got(N, K, V), got(N, V, K);`:                                    false,
 		"// lint:ignore swapped intended\nnever(K) :- put(_, K, V)@1, got(_, V, K);": false,
-		`violation(N) :- got(N, _, _);`:                                              true,
-		`wrong("lost write", N) :- got(N, _, _);`:                                    true,
-		`size("all", count<K>) :- got(_, K, _);`:                                     false,
 		`may put("other", "k", "v")@1..2;`:                                           true,
 		`ack(B)@async :- waits(S, B);`:                                               false,
 		`never(K) :- got(N, K, "w");`:                                                false,
@@ -38,7 +46,9 @@ func TestDoubt(t *testing.T) {
 		if found.HasErrors() {
 			t.Fatal(text, found)
 		}
-		if got := append(found, p.Misplaced(p.Settings().Nodes)...).Doubt(); (got != "") != want {
+		// The protocol is incomplete, so some of its relations are unused.
+		found = slices.DeleteFunc(found, func(d dedalus.Diagnostic) bool { return d.Code == "unread" })
+		if got := firstDoubt(append(found, p.Misplaced(p.Settings().Nodes)...)); (got != "") != want {
 			t.Errorf("%s: got doubt %q", text, got)
 		}
 	}

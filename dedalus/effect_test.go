@@ -90,7 +90,7 @@ func TestInadmissibleFaults(t *testing.T) {
 		if p == nil {
 			t.Fatalf("%s: %v", directive, found)
 		}
-		if got := p.Findings().Doubt(); (got == "") != (want == "") || !strings.HasPrefix(got, want) {
+		if got := firstDoubt(p.Findings()); (got == "") != (want == "") || !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %q, want %q", directive, got, want)
 		}
 	}

@@ -14,25 +14,25 @@ func TestExpiredPremises(t *testing.T) {
 		join     = `never(C) :- asked(C), result(C);`
 	)
 	for _, c := range []struct {
-		name, text       string
-		warns, unchecked bool
+		name, text string
+		warns      bool
 	}{
-		{"missing ghost", once + join, true, true},
-		{"in a helper", once + `bad(C) :- asked(C), result(C); never(C) :- bad(C);`, true, true},
-		{"repeated input", `may get("a")@1..4 up to 2 times;` + join, true, false},
-		{"ghost", once + join + `ghost asked;`, false, false},
-		{"persistent", once + join + `persistent asked;`, false, false},
-		{"other cause", once + join + `result("a")@2;`, false, false},
-		{"absolute time", once + `never(C) :- asked(C)@1, result(C);`, false, false},
-		{"mutual exclusion", once + `x(S) :- read(S, _); y(C) :- result(C); never(C) :- x(_), y(C);`, false, false},
+		{"missing ghost", once + join, true},
+		{"in a helper", once + `bad(C) :- asked(C), result(C); never(C) :- bad(C);`, true},
+		{"repeated input", `may get("a")@1..4 up to 2 times;` + join, true},
+		{"ghost", once + join + `ghost asked;`, false},
+		{"persistent", once + join + `persistent asked;`, false},
+		{"other cause", once + join + `result("a")@2;`, false},
+		{"absolute time", once + `never(C) :- asked(C)@1, result(C);`, false},
+		{"mutual exclusion", once + `x(S) :- read(S, _); y(C) :- result(C); never(C) :- x(_), y(C);`, false},
 	} {
-		p, found := dedalus.ParseString("spec.ded", protocol+c.text)
+		_, found := dedalus.ParseString("spec.ded", protocol+c.text)
 		if found.HasErrors() {
 			t.Fatal(c.name, found)
 		}
 		warns := slices.ContainsFunc(found, func(d dedalus.Diagnostic) bool { return d.Code == "lost-history" })
-		if warns != c.warns || (p.Unchecked() != "") != c.unchecked {
-			t.Errorf("%s: got warning %v and Unchecked %q", c.name, warns, p.Unchecked())
+		if warns != c.warns {
+			t.Errorf("%s: got warning %v", c.name, warns)
 		}
 	}
 }

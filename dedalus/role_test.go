@@ -80,7 +80,7 @@ func TestNamesThatLookLikeSeveralNodes(t *testing.T) {
 		_, given := p.WithRoles(t.Context(), dedalus.Role{Name: "client", Nodes: []string{name}})
 		p, _ = dedalus.ParseString("spec.ded", rules)
 		for _, found := range []dedalus.Diagnostics{declared, given, p.UnboundedWarnings(dedalus.Setting{Nodes: []string{name}})} {
-			if got := len(found) == 1 && found[0].Code == "node-name" && found.Doubt() != ""; got != want {
+			if got := len(found) == 1 && found[0].Code == "node-name" && firstDoubt(found) != ""; got != want {
 				t.Errorf("%q: got %v", name, found)
 			}
 		}

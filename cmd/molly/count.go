@@ -104,7 +104,9 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	if f.curve.String() != "" {
 		return cmp.Or(text.Curve(&t.Out, chances), e.passed(doubts))
 	}
-	return cmp.Or(text.Count(&t.Out, t.style, e.Subject(), tally, chances, elapsed), e.passed(doubts))
+	subject := e.Subject()
+	subject.Doubts = doubts
+	return cmp.Or(text.Count(&t.Out, t.style, subject, tally, chances, elapsed), e.passed(doubts))
 }
 
 // count counts the violating scenarios and computes their probability at the given rates.

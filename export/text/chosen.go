@@ -65,6 +65,14 @@ func (f *Further) theorem() string {
 	return text
 }
 
+// withoutPass states the use of that proof if the given bounds are no pass.
+func (f *Further) withoutPass() string {
+	if decide.ProofOf(f.Answer).Grounds().Vacuous {
+		return "an invariant is vacuous in longer runs too"
+	}
+	return "a further search finds no violation in longer runs either"
+}
+
 // LookedFurther prints the note that follows a certified verdict.
 func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	p := &printer{Style: style, w: w}

@@ -24,7 +24,7 @@ func TestIncompleteSearchDoesNotClaimMinimality(t *testing.T) {
 func TestListedNeverViolationIsNotAtEOT(t *testing.T) {
 	g := &golden{T: t}
 	s := g.written(`bad("a")@1; never(N) :- bad(N);`, failure.Spec{EOT: 3}, "a")
-	g.verdict(s, verify.Options{All: true}, false, false)
+	g.verdict(s, verify.Options{All: true}, false)
 	if !strings.Contains(g.String(), "Violated\n    never(\"a\") holds at time 1") {
 		t.Errorf("no violation at time 1 in:\n%s", g.String())
 	}

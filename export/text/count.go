@@ -19,7 +19,11 @@ func Count(w io.Writer, style Style, s Subject, t *verify.Tally, chances []verif
 	p := &printer{Style: style, w: w}
 	bad, all := verify.Total(t.Violating), verify.Total(t.Scenarios)
 	if bad.Sign() == 0 {
-		p.printf("%s: none of the %s of %s under %v violates the invariant\n", p.Paint(Good, "certified"),
+		keyword := p.Paint(Good, "certified")
+		if s.Doubts != nil {
+			keyword = p.Paint(Doubt, "inconclusive")
+		}
+		p.printf("%s: none of the %s of %s under %v violates the invariant\n", keyword,
 			numeral.CountBig(all, "admissible scenario"), s.Name(), s.shown(t.Spec))
 	} else {
 		p.printf("%s under %v: %s of %s violate the invariant (%s)\n", s.Name(), s.shown(t.Spec),

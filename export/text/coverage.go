@@ -27,7 +27,11 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 		p.printf("%s\nCoverage requires a certified spec. Run: %s\n", v.Describe(s.Name()), s.Command("verify", nil))
 		return p.err
 	}
-	p.printf("%s is certified under %v.", s.Name(), s.shown(s.Spec))
+	if r.Verdict.Grade().Passes() {
+		p.printf("%s is certified under %v.", s.Name(), s.shown(s.Spec))
+	} else {
+		p.printf("No violation was found in %s under %v.", s.Name(), s.shown(s.Spec))
+	}
 	if r.Complete {
 		p.printf(" Each of %s deletes one part of it.", numeral.Count(len(r.Mutants), "mutant"))
 	}

@@ -90,7 +90,7 @@ func (g *golden) written(source string, spec failure.Spec, nodes ...string) text
 }
 
 // verdict runs a search and prints its verdict, with an explanation if explain is set.
-func (g *golden) verdict(s text.Subject, o verify.Options, explain, strict bool) {
+func (g *golden) verdict(s text.Subject, o verify.Options, explain bool) {
 	g.Helper()
 	o.Spec, o.Nodes, o.Outcomes = s.Spec, s.Nodes, s.Outcomes
 	v, err := verify.Verify(g.Context(), s.Program, o)
@@ -100,7 +100,7 @@ func (g *golden) verdict(s text.Subject, o verify.Options, explain, strict bool)
 	if v.Partial != nil {
 		v.Partial.Evaluation, v.Partial.Solving = 0, 0
 	}
-	found := text.Search{Verdict: v, Options: o, Err: err, Elapsed: 1234567 * time.Microsecond, Strict: strict}
+	found := text.Search{Verdict: v, Options: o, Err: err, Elapsed: 1234567 * time.Microsecond}
 	if o.All {
 		for i, f := range v.Findings {
 			g.do(text.Listed(g, text.Style{}, s, i+1, f, o.Group))
@@ -157,29 +157,29 @@ func TestVerdicts(t *testing.T) {
 	g := &golden{T: t}
 	simple, ack := failure.Spec{EOT: 4, EFF: 2}, failure.Spec{EOT: 6, EFF: 3, Crashes: 1}
 	g.title("certified")
-	g.verdict(g.shipped("delivery/ack", ack), verify.Options{}, false, false)
+	g.verdict(g.shipped("delivery/ack", ack), verify.Options{}, false)
 	g.title("losses that cut a link")
-	g.verdict(g.shipped("delivery/retry", failure.Spec{EOT: 4, EFF: 4}), verify.Options{}, true, false)
+	g.verdict(g.shipped("delivery/retry", failure.Spec{EOT: 4, EFF: 4}), verify.Options{}, true)
 	g.title("certified where no fault is admissible")
-	g.verdict(g.shipped("delivery/simple", failure.Spec{EOT: 4}), verify.Options{}, false, false)
+	g.verdict(g.shipped("delivery/simple", failure.Spec{EOT: 4}), verify.Options{}, false)
 	g.title("certified, owed only under faults")
-	g.verdict(g.written(onlyCrashes, failure.Spec{EOT: 3, Crashes: 1}, "a", "b"), verify.Options{}, false, false)
-	g.title("vacuous, with --strict")
-	g.verdict(g.written(onlyCrashes, failure.Spec{EOT: 3, EFF: 2}, "a", "b"), verify.Options{}, false, true)
+	g.verdict(g.written(onlyCrashes, failure.Spec{EOT: 3, Crashes: 1}, "a", "b"), verify.Options{}, false)
+	g.title("vacuous")
+	g.verdict(g.written(onlyCrashes, failure.Spec{EOT: 3, EFF: 2}, "a", "b"), verify.Options{}, false)
 	g.title("a counterexample with its reason")
-	g.verdict(g.shipped("delivery/simple", simple), verify.Options{}, true, false)
+	g.verdict(g.shipped("delivery/simple", simple), verify.Options{}, true)
 	g.title("a counterexample of random search, without its reason")
-	g.verdict(g.shipped("delivery/simple", simple), verify.Options{Strategy: verify.Random, Seed: 7}, false, false)
+	g.verdict(g.shipped("delivery/simple", simple), verify.Options{Strategy: verify.Random, Seed: 7}, false)
 	g.title("a counterexample without faults")
-	g.verdict(g.written(alone, failure.Spec{EOT: 4}, "a"), verify.Options{}, true, false)
+	g.verdict(g.written(alone, failure.Spec{EOT: 4}, "a"), verify.Options{}, true)
 	g.title("unknown")
-	g.verdict(g.shipped("delivery/ack", ack), verify.Options{Strategy: verify.LDFI, MaxExecutions: 2}, false, false)
+	g.verdict(g.shipped("delivery/ack", ack), verify.Options{Strategy: verify.LDFI, MaxExecutions: 2}, false)
 	g.title("negation ignored")
-	g.verdict(g.shipped("delivery/ack", ack), verify.Options{Strategy: verify.LDFI, IgnoreNegation: true}, false, false)
+	g.verdict(g.shipped("delivery/ack", ack), verify.Options{Strategy: verify.LDFI, IgnoreNegation: true}, false)
 	g.title("what the failure-free run has is owed")
 	s := g.shipped("delivery/redun", ack)
 	s.Outcomes = verify.FailureFree
-	g.verdict(s, verify.Options{}, false, false)
+	g.verdict(s, verify.Options{}, false)
 	g.compare("verdict", "The text of each kind of verdict: text.Verdict.")
 }
 
@@ -199,7 +199,7 @@ func TestLists(t *testing.T) {
 	} {
 		c.o.All = true
 		g.title("all counterexamples of %s: strategy %v, grouped %v, at most %d executions", c.name, c.o.Strategy, c.o.Group, c.o.MaxExecutions)
-		g.verdict(g.shipped(c.name, failure.Spec{EOT: 4, EFF: 2, Crashes: c.crashes}), c.o, false, false)
+		g.verdict(g.shipped(c.name, failure.Spec{EOT: 4, EFF: 2, Crashes: c.crashes}), c.o, false)
 	}
 	g.compare("list", "Lists of counterexamples: text.Listed and text.ListEnd.")
 }

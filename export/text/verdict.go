@@ -43,8 +43,10 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 	} else {
 		sum.Add(scope.Details, "The search took %.3f s.", r.Elapsed.Seconds())
 	}
-	if r.Further.Proves() {
+	if r.Further.Proves() && r.Grade().Passes() {
 		sum.ProveLongerRuns(r.Further.theorem())
+	} else if r.Further.Proves() {
+		sum.Add(scope.Note, "%s", r.Further.withoutPass())
 	}
 	p.firstLine(s, sum)
 	if split, ok := w.(*summary.Split); ok {

@@ -10,7 +10,7 @@ import (
 type SpecCoverage struct {
 	Schema  int         `json:"schema"`
 	Spec    Spec        `json:"spec"`    // the failure model
-	Verdict verify.Kind `json:"verdict"` // the verdict on the unmodified spec; mutants are tried only if it is certified
+	Verdict verify.Kind `json:"verdict"` // the verdict on the unmodified spec; mutants are tried only if it has no violation
 	// false if the size of the spec, a time limit, a memory limit or an interrupt ended the analysis
 	Complete bool `json:"complete"`
 	// why the result does not show that every invariant can fail
@@ -60,7 +60,7 @@ type Invention struct {
 func NewSpecCoverage(r *coverage.Result) SpecCoverage {
 	v := r.Verdict
 	out := SpecCoverage{
-		Schema: Schema, Spec: NewSpec(v.Spec, v.Nodes), Verdict: v.Kind, Complete: r.Complete,
+		Schema: Schema, Spec: NewSpec(v.Spec, v.Nodes), Verdict: v.Stated(), Complete: r.Complete,
 		Invariants: []CoveredInvariant{}, Mutants: []Mutant{}, BoundsTooSmall: r.BoundsTooSmall(), Warnings: []Diagnostic{},
 	}
 	if v.Kind != verify.Counterexample {

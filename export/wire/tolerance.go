@@ -1,6 +1,9 @@
 package wire
 
-import "molly/internal/tolerance"
+import (
+	"molly/internal/tolerance"
+	"molly/verify"
+)
 
 // Tolerance is the result of molly tolerance.
 type Tolerance struct {
@@ -79,7 +82,7 @@ func NewToleranceTable(file string, r *tolerance.Result, command func(*tolerance
 	for i := range r.Rows {
 		row := &r.Rows[i]
 		out := ToleranceRow{
-			Name: row.Name, Assumption: row.Assumption, Verdict: row.Verdict, Reason: row.Reason,
+			Name: row.Name, Assumption: row.Assumption, Verdict: statedVerdict(r, row.Verdict), Reason: row.Reason,
 			Spec: NewSpec(row.Spec, row.Nodes), SameAs: row.SameAs, Combines: row.Combines, Idle: row.Idle,
 			Safety: newToleranceOutcome(r, row, row.Safety), Progress: newToleranceOutcome(r, row, row.Progress),
 		}
@@ -102,10 +105,10 @@ func newToleranceOutcome(r *tolerance.Result, row *tolerance.Row, o *tolerance.O
 		return nil
 	}
 	out := &ToleranceOutcome{
-		Verdict: o.Verdict, Vacuous: o.Vacuous, Reason: o.Reason, IfRestarted: o.IfRestarted,
+		Verdict: statedVerdict(r, o.Verdict), Vacuous: o.Vacuous, Reason: o.Reason, IfRestarted: o.IfRestarted,
 		Minimal: o.Minimal, Lasts: o.Lasts, Permanent: o.Permanent, Runs: o.Runs, ProvedWith: o.ProvedWith,
 	}
-	switch o.Verdict {
+	switch out.Verdict {
 	case tolerance.Proved:
 		out.Recovery, out.Eventually = recoveryTime(o.Recovery)
 	case tolerance.Certified:
@@ -115,4 +118,12 @@ func newToleranceOutcome(r *tolerance.Result, row *tolerance.Row, o *tolerance.O
 		out.Counterexample = newCounterexample(r.ProgramOf(row), o.Scenario, o.Violated)
 	}
 	return out
+}
+
+// statedVerdict withholds a pass of a spec that may not be the intended one.
+func statedVerdict(r *tolerance.Result, v tolerance.Verdict) tolerance.Verdict {
+	if r.HasMistake && v.Holds() {
+		return tolerance.Verdict(verify.Inconclusive)
+	}
+	return v
 }

@@ -39,8 +39,8 @@ func proofOf(exercised ...bool) *prove.Result {
 	return r
 }
 
-// exitCode returns the exit code of molly verify for the evidence.
-func exitCode(p Problem, e evidence, strictness *verify.Strictness) int {
+// exitCode returns the exit code of molly verify for the evidence, if the spec has no doubt.
+func exitCode(p Problem, e evidence) int {
 	v := verify.Verdict{Kind: verify.Unknown}
 	switch b, _ := grade(p, e); b {
 	case byGiven:
@@ -52,8 +52,8 @@ func exitCode(p Problem, e evidence, strictness *verify.Strictness) int {
 	case byBounds:
 		v = *e.largest()
 	}
-	v.Strictness = strictness
-	Apply(&Answer{Asked: p, graded: e}, &v)
+	a := Answer{Asked: p, graded: e, Verdict: &v}
+	a.qualify()
 	return map[verify.Grade]int{verify.GradeViolated: 1, verify.GradeInconclusive: 3}[v.Grade()]
 }
 
@@ -77,49 +77,42 @@ func TestGrade(t *testing.T) {
 		name string
 		evidence
 		basis
-		code, strictCode int
-		reason           string
+		code   int
+		reason string
 	}{
-		{"given: certified", evidence{answered: true, bounded: holds}, byGiven, 0, 0, ""},
-		{"given: vacuous", evidence{answered: true, bounded: vacuous}, byGiven, 0, 3, ""},
-		{"given: unreached claim", evidence{answered: true, bounded: unreached}, byGiven, 3, 3, ""},
-		{"given: counterexample", evidence{answered: true, bounded: refuted, simulated: run}, byGiven, 1, 1, ""},
-		{"given: limit", evidence{bounded: stopped}, noBasis, 3, 3, ""},
-		{"given: limit, random run", evidence{bounded: stopped, simulated: run}, byRandom, 1, 1, ""},
+		{"given: certified", evidence{answered: true, bounded: holds}, byGiven, 0, ""},
+		{"given: unreached claim", evidence{answered: true, bounded: unreached}, byGiven, 3, ""},
+		{"given: counterexample", evidence{answered: true, bounded: refuted, simulated: run}, byGiven, 1, ""},
+		{"given: limit", evidence{bounded: stopped}, noBasis, 3, ""},
+		{"given: limit, random run", evidence{bounded: stopped, simulated: run}, byRandom, 1, ""},
 
-		{"nothing", evidence{}, noBasis, 3, 3, ""},
-		{"counterexample", evidence{found: refuted, simulated: run, certified: growing(holds)}, byExact, 1, 1, ""},
-		{"random run", evidence{simulated: run, violations: seen, certified: growing(holds)}, byRandom, 1, 1, ""},
-		{"unresolved", evidence{violations: seen, certified: growing(holds)}, byUnresolved, 3, 3, ""},
+		{"nothing", evidence{}, noBasis, 3, ""},
+		{"counterexample", evidence{found: refuted, simulated: run, certified: growing(holds)}, byExact, 1, ""},
+		{"random run", evidence{simulated: run, violations: seen, certified: growing(holds)}, byRandom, 1, ""},
+		{"unresolved", evidence{violations: seen, certified: growing(holds)}, byUnresolved, 3, ""},
 
-		{"proved", evidence{proof: proofOf(true)}, byProof, 0, 0, ""},
-		{"proved to recover", evidence{proof: proofOf(true), violations: seen}, byProof, 0, 0, ""},
-		{"proved, interrupted", evidence{proof: proofOf(true), interrupted: context.Canceled}, byProof, 0, 0, ""},
-		{"proved, vacuous", evidence{proof: proofOf(false)}, byProof, 3, 3, "every invariant"},
-		{"proved, partly vacuous", evidence{proof: proofOf(true, false)}, byProof, 3, 3, "an invariant"},
+		{"proved", evidence{proof: proofOf(true)}, byProof, 0, ""},
+		{"proved to recover", evidence{proof: proofOf(true), violations: seen}, byProof, 0, ""},
+		{"proved, interrupted", evidence{proof: proofOf(true), interrupted: context.Canceled}, byProof, 0, ""},
 
-		{"certified", evidence{certified: growing(vacuous, holds)}, byBounds, 0, 3, ""},
-		{"vacuous", evidence{certified: growing(vacuous)}, byBounds, 3, 3, "is vacuous"},
-		{"unreached claim", evidence{certified: growing(unreached)}, byBounds, 3, 3, ""},
-		{"before a timer", evidence{certified: growing(certifiedAt(5, 5))}, byBounds, 3, 3, "timer"},
-		{"before a fault", evidence{certified: growing(certifiedAt(9, 1))}, byBounds, 3, 3, "kind of fault"},
-		{"interrupted", evidence{certified: growing(holds), interrupted: context.Canceled}, byBounds, 3, 3, "interrupted"},
-		{"exempt tuples", evidence{certified: growing(holds), exempts: true}, byBounds, 3, 3, "transient"},
-		{"refuted by the proof", evidence{certified: growing(holds), refuted: true}, byBounds, 3, 3, "postpone"},
-		{"narrowed", evidence{certified: growing(holds), narrowed: earlyInputs}, noBasis, 3, 3, ""},
+		{"certified", evidence{certified: growing(vacuous, holds)}, byBounds, 3, ""},
+		{"vacuous", evidence{certified: growing(vacuous)}, byBounds, 3, "is vacuous"},
+		{"unreached claim", evidence{certified: growing(unreached)}, byBounds, 3, ""},
+		{"before a timer", evidence{certified: growing(certifiedAt(5, 5))}, byBounds, 3, "timer"},
+		{"before a fault", evidence{certified: growing(certifiedAt(9, 1))}, byBounds, 3, "kind of fault"},
+		{"interrupted", evidence{certified: growing(holds), interrupted: context.Canceled}, byBounds, 3, "interrupted"},
+		{"exempt tuples", evidence{certified: growing(holds), exempts: true}, byBounds, 3, "transient"},
+		{"refuted by the proof", evidence{certified: growing(holds), refuted: true}, byBounds, 3, "postpone"},
+		{"narrowed", evidence{certified: growing(holds), narrowed: earlyInputs}, noBasis, 3, ""},
 	} {
 		b, why := grade(*p, c.evidence)
 		reason := why.text
 		if b != c.basis || !strings.Contains(reason, c.reason) || (c.reason == "" && reason != "") {
 			t.Errorf("%s: got the basis %d and %q, want %d and %q", c.name, b, reason, c.basis, c.reason)
 		}
-		code, strictCode := exitCode(*p, c.evidence, nil), exitCode(*p, c.evidence, &verify.Strictness{})
-		if code != c.code || strictCode != c.strictCode {
-			t.Errorf("%s: got the exit codes %d and %d, want %d and %d", c.name, code, strictCode, c.code, c.strictCode)
+		if code := exitCode(*p, c.evidence); code != c.code {
+			t.Errorf("%s: got the exit code %d, want %d", c.name, code, c.code)
 		}
-	}
-	if g := proofOf(false).Grounds().Grade(); g != verify.GradeWeakPass {
-		t.Errorf("molly prove passes a vacuous spec, but its grade is %d", g)
 	}
 }
 

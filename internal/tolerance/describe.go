@@ -58,6 +58,9 @@ func (r *Result) Describe(row *Row) string {
 	if o == nil {
 		return string(row.Verdict) + ": " + row.Reason
 	}
+	if r.HasMistake && row.Verdict.Holds() {
+		return "inconclusive: no violation in the spec as written"
+	}
 	var text string
 	switch row.Verdict {
 	case Proved, Certified:
@@ -66,6 +69,9 @@ func (r *Result) Describe(row *Row) string {
 		text = "breaks " + row.class(o) + r.describeCause(row)
 	default:
 		text = o.label() + ": " + o.Reason
+	}
+	if r.HasMistake {
+		return text
 	}
 	for _, other := range row.Outcomes() {
 		if other.ProvedWith != "" {

@@ -53,8 +53,10 @@ type Result struct {
 	Rows []Row
 	// Inconclusive is why verify does not count the own model as a pass although it holds, or "".
 	Inconclusive string
-	needsProof   bool             // the user has not given both bounds
-	Warnings     []verify.Warning // from the search under the own model
+	// HasMistake means that this reason is a warning, so that no row shows a pass of the intended spec.
+	HasMistake bool
+	needsProof bool             // the user has not given both bounds
+	Warnings   []verify.Warning // from the search under the own model
 	// EndsEarly means that the own model holds, but its EOT leaves too little time to recover.
 	EndsEarly bool
 

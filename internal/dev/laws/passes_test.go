@@ -54,8 +54,8 @@ func claimOf(t *testing.T, p timedProgram) *passClaim {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, p.Source)
 	}
-	v, err := q.Verify(t.Context(), molly.Search{DeferWarnings: true})
-	if err != nil || !v.Grade().Passes() {
+	v, err := q.Verify(t.Context(), molly.Search{})
+	if err != nil || !v.UnderItsBounds().Grade().Passes() { // the row of the certified bounds is a claim too
 		return nil
 	}
 	c := &passClaim{eot: v.Spec.EOT, eff: v.Spec.EFF}

@@ -138,12 +138,12 @@ func (t *trial) noteRoutes(outcome *story.Outcome, tested int) {
 
 // checkConclusion compares the text of a lineage with a search of its own.
 func (t *trial) checkConclusion(s *subject, lineage *scene.Scene) {
-	v := must(s.Verify(t.ctx, molly.Search{DeferWarnings: true}))
+	v := must(s.Verify(t.ctx, molly.Search{}))
 	want := "Not verified"
 	if len(v.Findings) > 0 {
 		want = "Counterexample"
 		t.checked("counterexample")
-	} else if v.Grade().Passes() {
+	} else if v.UnderItsBounds().Grade().Passes() {
 		want = "Certified"
 		t.checked("pass")
 	}

@@ -106,14 +106,16 @@ func (d proveDocument) claims(selected []string) (list []claim) {
 }
 
 func (d verifyDocument) claims() (list []claim) {
-	if d.Verdict == certified {
+	// An inconclusive result without a proof still states its certified bounds.
+	isCertified := d.Verdict == certified || (d.Verdict == "inconclusive" && d.Claim != nil)
+	if isCertified {
 		list = append(list, claim{kind: "certified", model: d.Spec})
 		if d.Chosen.Answer != proved {
 			list[0].stated = d.Claim
 		}
 	}
 	for _, p := range d.Properties {
-		if p.Status == "holds" && d.Verdict != certified {
+		if p.Status == "holds" && !isCertified {
 			list = append(list, claim{kind: "one property holds", model: d.Spec, properties: []string{p.Name}})
 		}
 	}

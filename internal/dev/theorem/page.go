@@ -87,18 +87,14 @@ func (p page) about(topic string) page {
 
 var verdictKeyword = regexp.MustCompile(`^(proved|certified|unknown|inconclusive|reached|counterexample)[:,]`)
 
-// headlines returns the first statement of a verdict, or "". Warnings can precede it, and so can the early
-// headline of a proof that still lacks its recovery time.
-func (p page) headlines() (early, final string) {
+// headline returns the first statement of a verdict, or "", and whether another follows it. Warnings can precede it.
+func (p page) headline() (text string, repeated bool) {
 	isHeadline := func(s statement) bool { return verdictKeyword.MatchString(s.text) }
-	switch i := slices.IndexFunc(p, isHeadline); {
-	case i < 0:
-		return "", ""
-	case i+1 < len(p) && isHeadline(p[i+1]):
-		return p[i].text, p[i+1].text
-	default:
-		return "", p[i].text
+	i := slices.IndexFunc(p, isHeadline)
+	if i < 0 {
+		return "", false
 	}
+	return p[i].text, i+1 < len(p) && isHeadline(p[i+1])
 }
 
 func (p page) String() string {

@@ -33,7 +33,7 @@ func (r report) whole() *claim { return r.find("prove", "verify proves", certifi
 
 // readReport checks the page of verify or prove that a front end has shown.
 func (t *trial) readReport(frontEnd, command string, p page, r report) {
-	early, headline := p.headlines()
+	headline, repeated := p.headline()
 	source := frontEnd + " of " + command
 	if headline == "" {
 		t.fail("%s has no verdict:\n%v", source, p)
@@ -45,10 +45,8 @@ func (t *trial) readReport(frontEnd, command string, p page, r report) {
 	t.readScopes(source, p, r)
 	passes := strings.HasPrefix(headline, proved) || strings.HasPrefix(headline, certified)
 	c := r.whole()
-	if early != "" && (c == nil || c.bounded() || !strings.HasPrefix(headline, proved)) {
-		t.fail("%s withdraws its early headline: %s", source, early)
-	} else if early != "" {
-		t.require(source, early, append(c.restrictions(), `eventually|recovers within`))
+	if repeated {
+		t.fail("%s has several headlines:\n%v", source, p)
 	}
 	if !passes {
 		return

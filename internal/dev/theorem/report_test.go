@@ -54,27 +54,19 @@ func TestTextsNeedEachCondition(t *testing.T) {
 	}
 }
 
-// A reader can stop at the early headline, so the last one must be a proof too.
-func TestEarlyHeadlineMustStand(t *testing.T) {
-	const early = "proved: it eventually recovers\n"
-	for _, c := range []struct {
-		verdict, last string
-		withdrawn     bool
-	}{
-		{"proved", "proved: it eventually recovers", false},
-		{"unknown", "unknown: the search is incomplete", true},
-		{"unknown", "proved: it eventually recovers", true},
-		{"proved", "unknown: the search is incomplete", true},
-	} {
-		x := pretend(t, "", fmt.Sprintf(`{SPEC,"verdict":%q,"eventually":true}`, c.verdict))
+// A reader can stop at the first headline, so there must be no other.
+func TestOnlyOneHeadline(t *testing.T) {
+	const headline = "proved: it eventually recovers\n"
+	for text, repeated := range map[string]bool{headline: false, headline + headline: true, headline + "inconclusive: no": true} {
+		x := pretend(t, "", `{SPEC,"verdict":"proved","eventually":true}`)
 		r, err := x.decodeReport("prove", []byte(x.invoke("", 0, "prove").stdout), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		x.readReport("text", "prove", readText(early+c.last), r)
+		x.readReport("text", "prove", readText(text), r)
 		got := strings.Join(x.failures, "\n")
-		if strings.Contains(got, "withdraws its early headline") != c.withdrawn || (got != "") != c.withdrawn {
-			t.Errorf("with the verdict %s, %q has the failures %q", c.verdict, c.last, got)
+		if strings.Contains(got, "several headlines") != repeated || (got != "") != repeated {
+			t.Errorf("%q has the failures %q", text, got)
 		}
 	}
 }

@@ -49,11 +49,11 @@ func verdictOf(ctx context.Context, files fs.FS, name string, how molly.ChooseOp
 	if err != nil {
 		return "", err
 	}
-	v, err := q.Verify(ctx, molly.Search{DeferWarnings: true})
+	v, err := q.Verify(ctx, molly.Search{})
 	switch {
 	case err != nil:
 		return "", err
-	case v.Kind == verify.Certified && !v.Grade().Passes():
+	case v.Kind == verify.Certified && !v.UnderItsBounds().Grade().Passes(): // the record distinguishes a result without a proof
 		return "inconclusive", nil
 	case q.Choice.Proof != nil, q.Choice.Eventual != nil:
 		return "proved", nil

@@ -73,7 +73,7 @@ func TestTheFirstLineStatesWhatIsProvedAndWhatIsOpen(t *testing.T) {
 		"a run of terms.ded violates its invariant, but a longer run might recover":      {Witness: &prove.Witness{}},
 	} {
 		r.Verdict = prove.Unknown
-		if got := OfProof(subject, &r, "").FirstLine(); got != "unknown: "+want {
+		if got := OfProof(subject, &r).FirstLine(); got != "inconclusive: "+want {
 			t.Errorf("FirstLine() = %q, want %q after the keyword", got, want)
 		}
 	}

@@ -1,4 +1,4 @@
-package molly_test
+package doubt_test
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/doubt"
 	"molly/verify/prove"
 )
 
@@ -39,16 +40,13 @@ func TestOneRunSettlesTheTimerWarningOfAProof(t *testing.T) {
 		if err != nil || proof.Verdict != prove.Proved {
 			t.Fatalf("Prove of\n%s\n= %v, %v; want a proof", source, proof, err)
 		}
-		q, err := p.Question(molly.Options{EOT: new(1), EFF: new(1), MaxFacts: test.maxFacts})
-		if err != nil {
-			t.Fatal(err)
-		}
+		proof.Options.MaxFacts = test.maxFacts
 		var got []string
-		for _, w := range q.ProofWarnings(t.Context(), proof) {
+		for _, w := range doubt.CheckProof(t.Context(), p.Program, proof) {
 			got = append(got, w.Code)
 		}
 		if !slices.Equal(got, test.want) {
-			t.Errorf("ProofWarnings with MaxFacts=%d of\n%s\n= %q; want %q", test.maxFacts, source, got, test.want)
+			t.Errorf("CheckProof with MaxFacts=%d of\n%s\n= %q; want %q", test.maxFacts, source, got, test.want)
 		}
 	}
 }
