@@ -11,7 +11,7 @@ import (
 
 // Misplaced warns about inputs whose location (first column) is not a node. Global data often has
 // such a location, so facts and messages are reported only if the location resembles a node name,
-// or was a node until its role was resized.
+// was a node until its role was resized, or seems to be exchanged with another column.
 func (p *Program) Misplaced(nodes []string) Diagnostics { return p.Unignored(p.misplaced(nodes)) }
 
 func (p *Program) misplaced(nodes []string) (list Diagnostics) {
@@ -44,6 +44,14 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		list = append(list, p.warning(at, name, "no-node",
 			fmt.Sprintf("the %s %s is located at %v, which is not a node", kind, name, location), hint))
 	}
+	for _, f := range exchangedFacts(slices.Concat(p.loaded.Facts, p.loaded.Lasting), nodes) {
+		if name := p.loaded.SourceName(f.Relation); !seen[f.Args[0].Text()] {
+			seen[f.Args[0].Text()] = true
+			list = append(list, p.warning(f.Pos, name, "no-node",
+				fmt.Sprintf("the fact %s is located at %v, which is not a node", name, f.Args[0]),
+				"the other facts of "+name+" have their node in the first column; are two columns exchanged?"))
+		}
+	}
 	for _, in := range p.loaded.Inputs {
 		if p.loaded.Relations[in.Relation].For == "" {
 			check("input", in.Relation, in.Args[0], in.Pos)
@@ -59,6 +67,36 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 			if to, fixed := r.Fixed(r.Head.Args[0].Term); fixed {
 				check("receiver of", r.Head.Relation, to, r.Pos)
 			}
+		}
+	}
+	return list
+}
+
+// exchangedFacts finds the facts that have a node not in the first column, but in one in which the facts of
+// their relation that are located at nodes have none.
+func exchangedFacts(facts []datalog.Fact, nodes []string) (list []datalog.Fact) {
+	isNode := func(v datalog.Value) bool { return v.Type() == datalog.Text && slices.Contains(nodes, v.Text()) }
+	type column struct {
+		relation datalog.RelID
+		index    int
+	}
+	// These count the facts that are located at a node, and the nodes in their columns.
+	located, withNode := map[datalog.RelID]int{}, map[column]int{}
+	for _, f := range facts {
+		if !isNode(f.Args[0]) {
+			continue
+		}
+		located[f.Relation]++
+		for i, v := range f.Args {
+			if isNode(v) {
+				withNode[column{f.Relation, i}]++
+			}
+		}
+	}
+	for _, f := range facts {
+		i := slices.IndexFunc(f.Args, isNode)
+		if i > 0 && located[f.Relation] > 0 && withNode[column{f.Relation, i}] == 0 {
+			list = append(list, f)
 		}
 	}
 	return list
