@@ -13,7 +13,7 @@ import (
 // clock passes some time or a timer expires.
 func (p *pausing) guardGhosts() {
 	notGhost := func(r *Rule, _ *Literal) bool { return !p.w.GhostRule(r) }
-	aware, events := p.w.affected([]RelID{p.paused}, nil, notGhost), p.w.events()
+	aware, events := p.w.affected([]RelID{p.paused}, nil, notGhost), p.w.events(sendsMessage)
 	var clocks, ghosts []RelID
 	for id, r := range p.w.Relations {
 		if RelID(id) == p.w.Now || r.Name == p.w.LocalTime {
@@ -185,9 +185,11 @@ func (p *pausing) requireRunning(i int, premises []int, all bool) {
 	}
 }
 
-// events marks the relations whose tuples last one step: messages, inputs, boot, facts with a single
-// time, and the relations in which every tuple needs such a premise.
-func (p *Program) events() []bool {
+func sendsMessage(r *Rule) bool { return r.Timing == Asynchronous }
+
+// events marks the relations whose tuples last one step: those of momentary rules, such as messages; inputs,
+// boot, facts with a single time, and the relations in which every tuple needs such a premise.
+func (p *Program) events(momentary func(*Rule) bool) []bool {
 	lasting := make([]bool, len(p.Relations))
 	for id, r := range p.Relations {
 		lasting[id] = r.Ghost || r.Name == p.LocalTime || (p.BuiltIn(RelID(id)) && RelID(id) != p.Boot)
@@ -205,7 +207,7 @@ func (p *Program) events() []bool {
 			next[id] = !lasting[id]
 		}
 		for _, r := range p.Rules {
-			triggered := r.Timing == Asynchronous || (r.Everywhere && r.singleRound()) || slices.ContainsFunc(r.Body, func(l Literal) bool {
+			triggered := momentary(&r) || (r.Everywhere && r.singleRound()) || slices.ContainsFunc(r.Body, func(l Literal) bool {
 				return l.Kind == Positive && l.Atom.At == 0 && events[l.Atom.Relation]
 			})
 			next[r.Head.Relation] = next[r.Head.Relation] && triggered

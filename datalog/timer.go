@@ -88,25 +88,49 @@ func (p *Program) TimerAges() (list []RelID) {
 	return list
 }
 
-// TimedEvents returns a premise of each timer that runs only during events, such as messages and inputs.
-func (p *Program) TimedEvents() (list []Atom) {
-	var events []bool
+// TimedEvent is a premise that lets a timer run only during events, such as messages and inputs.
+type TimedEvent struct {
+	Atom
+	Armed RelID // of the timer
+	// MayRecur means that the event comes from a message that may be sent in every round, as a heartbeat is.
+	// Only a search can tell: see [Program.WithLastingBody].
+	MayRecur bool
+}
+
+// TimedEvents returns one for each timer that has such a premise.
+func (p *Program) TimedEvents() (list []TimedEvent) {
+	var events, isolated []bool
 	for _, r := range p.Rules {
-		if p.Relations[r.Head.Relation].Purpose != ArmedHelper {
+		armed := r.Head.Relation
+		if p.Relations[armed].Purpose != ArmedHelper {
 			continue
 		}
 		if events == nil {
-			events = p.events()
+			events = p.events(sendsMessage)
+			isolated = p.events(p.periodic())
 		}
-		i := slices.IndexFunc(r.Body, func(l Literal) bool {
-			id := l.Atom.Relation
-			return l.Kind == Positive && l.Atom.At == 0 && events[id] && p.Relations[id].For == "" && p.Defined(id).IsValid()
-		})
-		if i >= 0 && events[r.Head.Relation] {
-			list = append(list, r.Body[i].Atom)
+		premise := func(marked []bool) int {
+			return slices.IndexFunc(r.Body, func(l Literal) bool {
+				id := l.Atom.Relation
+				return l.Kind == Positive && l.Atom.At == 0 && events[id] && marked[id] &&
+					p.Relations[id].For == "" && p.Defined(id).IsValid()
+			})
+		}
+		if i := premise(isolated); i >= 0 && events[armed] && isolated[armed] {
+			list = append(list, TimedEvent{r.Body[i].Atom, armed, false})
+		} else if i := premise(events); i >= 0 && events[armed] {
+			list = append(list, TimedEvent{r.Body[i].Atom, armed, true})
 		}
 	}
 	return list
+}
+
+// periodic returns a test for the rules by which a timer expires, but never in two rounds in a row.
+func (p *Program) periodic() func(*Rule) bool {
+	timers := p.Timers()
+	return func(r *Rule) bool {
+		return slices.ContainsFunc(timers, func(t Timer) bool { return t.Timeout == r.Head.Relation && t.Every > 1 })
+	}
 }
 
 // Armed returns the pattern that holds whenever the body of a timeout's rule does.

@@ -27,6 +27,33 @@ func (p *Program) WithRestarts(t Timer) (_ *Program, changing []int) {
 	return w.finish(), changing
 }
 
+// WithUnrestartedExpiry returns a program whose only invariant is violated if a timer would expire without the
+// restarts by its changing columns: see [Program.WithRestarts].
+func (p *Program) WithUnrestartedExpiry(t Timer, changing []int) *Program {
+	w := p.probing(t.Armed)
+	tuple := w.tuple(t.Armed)
+	var steady []Term
+	var types []Type
+	for column, columnType := range p.Relations[t.Timeout].Types {
+		if !slices.Contains(changing, column) {
+			steady, types = append(steady, tuple[column]), append(types, columnType)
+		}
+	}
+	running := w.observer(t.Armed, SeenHelper, types...)
+	w.add(Deductive, holds(running, steady...), holds(t.Armed, tuple...))
+
+	// Each step of the chain has the instances that have run for one more round.
+	x, oldest := w.tuple(running), running
+	for range t.After {
+		before, older := w.observer(running, LastedHelper), w.observer(running, SeenHelper)
+		w.add(Inductive, holds(before, x...), holds(oldest, x...))
+		w.add(Deductive, holds(older, x...), holds(running, x...), holds(before, x...))
+		oldest = older
+	}
+	w.add(Deductive, holds(w.Never, x[0]), holds(oldest, x...))
+	return w.finish()
+}
+
 // readsValue reports whether a term of a rule is a variable for the current value of some state.
 func (p *Program) readsValue(r *Rule, t Term) bool {
 	return t.Kind == Variable && slices.ContainsFunc(r.Body, func(l Literal) bool {
@@ -40,10 +67,25 @@ func (p *Program) readsValue(r *Rule, t Term) bool {
 }
 
 // WithExpiry returns a program whose only invariant is violated if a timer expires.
-func (p *Program) WithExpiry(t Timer) *Program {
-	w := p.probing(t.Timeout)
-	key := w.tuple(t.Timeout)
-	w.add(Deductive, holds(w.Never, key[0]), holds(t.Timeout, key...))
+func (p *Program) WithExpiry(t Timer) *Program { return p.forbidding(t.Timeout) }
+
+// WithStart returns a program whose only invariant is violated if the body of a timer holds.
+func (p *Program) WithStart(e TimedEvent) *Program { return p.forbidding(e.Armed) }
+
+func (p *Program) forbidding(id RelID) *Program {
+	w := p.probing(id)
+	key := w.tuple(id)
+	w.add(Deductive, holds(w.Never, key[0]), holds(id, key...))
+	return w.finish()
+}
+
+// WithLastingBody returns a program whose only invariant is violated if the body of a timer holds in two
+// rounds in a row.
+func (p *Program) WithLastingBody(e TimedEvent) *Program {
+	w := p.probing(e.Armed)
+	key, before := w.tuple(e.Armed), w.observer(e.Armed, LastedHelper)
+	w.add(Inductive, holds(before, key...), holds(e.Armed, key...))
+	w.add(Deductive, holds(w.Never, key[0]), holds(e.Armed, key...), holds(before, key...))
 	return w.finish()
 }
 

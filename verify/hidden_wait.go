@@ -12,8 +12,11 @@ import (
 
 const codeHiddenWait = "hidden-wait"
 
-// longWaitWork limits each search of [WithoutFiniteWaits], which can only spare the user a warning.
-const longWaitWork = meter.Second
+// These limit the searches of [WithoutFiniteWaits] for one warning, which can only spare the user that warning.
+const (
+	longWaitWork      = meter.Second
+	longWaitDoublings = 5
+)
 
 // HiddenWaits warns about each transient relation in which a changing column restarts the count of rounds.
 // [WithoutFiniteWaits] removes the harmless ones. It fails like [World.Verify].
@@ -40,28 +43,47 @@ func (w *World) HiddenWaits(ctx context.Context, strategy Strategy) (list []Warn
 
 // WithoutFiniteWaits removes each warning of [World.HiddenWaits] whose waits all end in time, however often
 // their tuples are replaced, as in a sequence of requests. A wait ends in time if it keeps its declared
-// bound, and does not last from o.Spec.EOT to twice that time. An endless retry that the warning's search
-// can see does last that long. If a limit ends a search, its warning stays.
+// bound, and does not last from some time to twice that time. That time is o.Spec.EOT or, because a sequence
+// can be long, a multiple of it. An endless retry that the warning's search can see lasts through all of them.
+//
+// If a limit ends a search before it has found a long wait, the warning stays unless dismiss, which may be nil,
+// accepts its declaration.
 //
 // p is the program before its inputs are listed, and o has the nodes and the failure model of that search.
-func WithoutFiniteWaits(ctx context.Context, p *datalog.Program, o Options, list []Warning) []Warning {
+func WithoutFiniteWaits(
+	ctx context.Context, p *datalog.Program, o Options, list []Warning, dismiss func(datalog.Transient) bool,
+) []Warning {
 	return slices.DeleteFunc(slices.Clone(list), func(w Warning) bool {
 		i := slices.IndexFunc(p.Transients, func(t datalog.Transient) bool { return t.Pos == w.Pos })
-		return w.Code == codeHiddenWait && i >= 0 && waitsEnd(ctx, p, p.Transients[i], o)
+		if w.Code != codeHiddenWait || i < 0 {
+			return false
+		}
+		end, tested := waitsEnd(ctx, p, p.Transients[i], o)
+		return end || (!tested && dismiss != nil && dismiss(p.Transients[i]))
 	})
 }
 
-func waitsEnd(ctx context.Context, p *datalog.Program, t datalog.Transient, o Options) bool {
+// waitsEnd also reports whether any search has finished.
+func waitsEnd(ctx context.Context, p *datalog.Program, t datalog.Transient, o Options) (end, tested bool) {
 	ctx, cancel := meter.WithLimit(ctx, longWaitWork)
 	defer cancel()
-	from := o.Spec.EOT
-	o.Spec.EOT *= 2
-	w, err := NewSearchWorldContext(ctx, p.WithLongWaits(t, from, o.Spec.EOT), o)
-	if err != nil {
-		return false
+	for range longWaitDoublings {
+		from := o.Spec.EOT
+		o.Spec.EOT *= 2
+		w, err := NewSearchWorldContext(ctx, p.WithLongWaits(t, from, o.Spec.EOT), o)
+		if err != nil {
+			return false, tested
+		}
+		v, err := w.Verify(ctx, Options{Strategy: Symbolic, verdictOnly: true})
+		if err != nil {
+			return false, tested
+		}
+		if v.Kind == Certified {
+			return true, true
+		}
+		tested = true
 	}
-	v, err := w.Verify(ctx, Options{Strategy: Symbolic, verdictOnly: true})
-	return err == nil && v.Kind == Certified
+	return false, true
 }
 
 // renewalHint offers no clauses to paste, because only the author can tell a retry from new work.

@@ -52,8 +52,11 @@ func (c *propertyCheck) lateTimers() int {
 	return len(slices.DeleteFunc(slices.Clone(c.timers), func(t *awaitedTimer) bool { return !t.late() }))
 }
 
-// TimerResets warns about each timer that never expires because a changing variable restarts it, and about
-// each that a pause stops although only invariants depend on it. It fails like [World.Verify].
+const codeTimerReset = "timer-reset"
+
+// TimerResets warns about each timer that never expires because a changing variable restarts it, about each
+// that a pause stops although only invariants depend on it, and about each that needs a message which never
+// arrives in two rounds in a row. It fails like [World.Verify].
 func (w *World) TimerResets(ctx context.Context, strategy Strategy) (list []Warning, err error) {
 	for _, t := range w.program.Timers() {
 		for _, check := range []func(context.Context, datalog.Timer, Strategy) (*Warning, error){w.restartedTimer, w.stoppedTimer} {
@@ -62,18 +65,47 @@ func (w *World) TimerResets(ctx context.Context, strategy Strategy) (list []Warn
 				return list, err
 			}
 			if found != nil {
-				found.Code, found.Pos = "timer-reset", t.Pos
+				found.Code, found.Pos = codeTimerReset, t.Pos
 				list = append(list, *found)
 			}
+		}
+	}
+	for _, e := range w.program.WithoutFaults().TimedEvents() {
+		found, err := w.interruptedTimer(ctx, e, strategy)
+		if err != nil {
+			return list, err
+		}
+		if found != nil {
+			list = append(list, *found)
 		}
 	}
 	return list, nil
 }
 
+func (w *World) interruptedTimer(ctx context.Context, e datalog.TimedEvent, strategy Strategy) (*Warning, error) {
+	if !e.MayRecur { // the loader has warned
+		return nil, nil
+	}
+	if lasts, err := w.probeWith(ctx, w.program.WithLastingBody(e), strategy, nil); lasts != nil || err != nil {
+		return nil, err
+	}
+	found, err := w.probeWith(ctx, w.program.WithStart(e), strategy, nil)
+	if found == nil || found.time == w.options.Spec.EOT { // the run ends before the message can recur
+		return nil, err
+	}
+	return &Warning{
+		Code: codeTimerReset, Pos: e.Pos,
+		Text: fmt.Sprintf("%s starts this timer %s, but its premises never hold for two rounds in a row",
+			w.program.SourceName(e.Relation), found.when()),
+		Hint: "store the event in a persistent relation, and read that here",
+	}, nil
+}
+
 func (w *World) restartedTimer(ctx context.Context, t datalog.Timer, strategy Strategy) (*Warning, error) {
 	probe, changing := w.program.WithRestarts(t)
 	// A timer of the protocol may simply need a longer run. One of an invariant has not expired in the pass.
-	if probe == nil || (2*t.After >= w.options.Spec.EOT && !w.program.Relations[t.Timeout].Ghost && !w.program.OnlyInvariantsRead(t)) {
+	ofProtocol := !w.program.Relations[t.Timeout].Ghost && !w.program.OnlyInvariantsRead(t)
+	if probe == nil || (ofProtocol && 2*t.After >= w.options.Spec.EOT) {
 		return nil, nil
 	}
 	found, err := w.probeWith(ctx, probe, strategy, nil)
@@ -82,6 +114,11 @@ func (w *World) restartedTimer(ctx context.Context, t datalog.Timer, strategy St
 	}
 	if expires, err := w.probeWith(ctx, w.program.WithExpiry(t), strategy, nil); expires != nil || err != nil {
 		return nil, err
+	}
+	if ofProtocol { // a timeout that these runs do not need would not expire without the restarts either
+		if due, err := w.probeWith(ctx, w.program.WithUnrestartedExpiry(t, changing), strategy, nil); due == nil {
+			return nil, err
+		}
 	}
 	old, renewed := found.run.Args(found.premises[0]), found.run.Args(found.premises[1])
 	column := changing[max(slices.IndexFunc(changing, func(i int) bool { return old[i] != renewed[i] }), 0)]

@@ -169,7 +169,7 @@ func (l *linter) racingUpdates() error {
 func (l *linter) hiddenWaits() error {
 	list, err := l.world.HiddenWaits(l.ctx, verify.Symbolic)
 	o := verify.Options{Spec: l.setting.Spec, Nodes: l.setting.Nodes}
-	l.warned(verify.WithoutFiniteWaits(l.ctx, l.datalog(), o, list))
+	l.warned(verify.WithoutFiniteWaits(l.ctx, l.datalog(), o, list, nil))
 	for _, w := range list {
 		l.tolerated = append(l.tolerated, dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Pos: w.Pos})
 	}

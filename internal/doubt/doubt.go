@@ -28,7 +28,7 @@ func Check(ctx context.Context, source *dedalus.Program, runs decide.Problem, an
 	if v.Kind == verify.Counterexample || (v.Kind != verify.Certified && answer == nil) {
 		return
 	}
-	c := &passChecks{runs: runs, source: source.Datalog(), answer: answer, strategy: runs.Strategy, effort: runs.Effort}
+	c := &passChecks{runs: runs, written: source, source: source.Datalog(), answer: answer, strategy: runs.Strategy, effort: runs.Effort}
 	if v.Strategy == verify.Classes { // the symbolic search has lost the race
 		c.strategy = v.Strategy
 	}
@@ -60,7 +60,7 @@ func CheckProof(ctx context.Context, source *dedalus.Program, r *prove.Result) (
 		return nil
 	}
 	o := verify.Options{Spec: r.Options.Spec, Nodes: r.Options.Nodes, Outcomes: r.Options.Outcomes, MaxFacts: r.Options.MaxFacts}
-	c := &passChecks{runs: shortRuns(ctx, source, o, r), source: source.Datalog(), proof: r}
+	c := &passChecks{runs: shortRuns(ctx, source, o, r), written: source, source: source.Datalog(), proof: r}
 	open := decide.Problem{Program: c.source, Options: o, OpenEOT: true, OpenEFF: true}
 	bounds := Bounds{Spec: c.runs.Spec, Nodes: o.Nodes, Open: &open}
 	c.program = forRuns(ctx, c.runs)

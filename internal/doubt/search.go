@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
@@ -23,13 +24,15 @@ import (
 type passChecks struct {
 	// runs is from [decide.Given]. For a proof, it has the bounds of [proofBounds].
 	runs     decide.Problem
+	written  *dedalus.Program // source, with its comments
 	source   *datalog.Program
 	program  *datalog.Program // source, rewritten for its faults
 	answer   *decide.Answer   // nil under given bounds
 	strategy verify.Strategy
 	effort   int
 	proof    *prove.Result // nil for a bounded verdict
-	// expiring has the relation Timeout of each timer that expires in a run within the bounds.
+	// expiring has the relation Timeout of each timer that expires in a run within the bounds, and the
+	// relation Armed of each that a message keeps running.
 	expiring map[datalog.RelID]bool
 }
 
@@ -60,10 +63,13 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	if len(checks) == 0 {
 		return list
 	}
-	ctx, cancel := meter.WithLimit(ctx, work)
+	limited, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
-	list = append(list, c.search(ctx, checks, effort)...)
-	return c.withoutFiniteWaits(ctx, list) // last, so that it takes no work from a search
+	list = append(list, c.search(limited, checks, effort)...)
+	// This is last, so that it takes no work from a search.
+	return c.withoutFiniteWaits(limited, list, func(t datalog.Transient) bool {
+		return c.sampledWaitsEnd(ctx, work/waitSamplingPart, t)
+	})
 }
 
 func (c *passChecks) search(ctx context.Context, checks []passCheck, effort int) (list []verify.Warning) {
@@ -97,16 +103,6 @@ func (c *passChecks) search(ctx context.Context, checks []passCheck, effort int)
 		Text: fmt.Sprintf("the search for %s was cut short: %s", strings.Join(unfinished, ", "), decide.DescribeLimit(limit)),
 		Hint: "only --strict rejects the result; to search longer, " + decide.Remedy(limit, effort),
 	})
-}
-
-// withoutFiniteWaits applies [verify.WithoutFiniteWaits] under all faults, even if a warning needed none.
-func (c *passChecks) withoutFiniteWaits(ctx context.Context, list []verify.Warning) []verify.Warning {
-	if !slices.ContainsFunc(list, func(w verify.Warning) bool { return w.Code == "hidden-wait" }) {
-		return list
-	}
-	o := c.options()
-	o.Outcomes = verify.AllRuns // the search has its own invariant
-	return verify.WithoutFiniteWaits(ctx, c.source, o, list)
 }
 
 // withoutFaults tries the checks of a proof on the runs without faults, which is far cheaper. It returns the
@@ -198,7 +194,7 @@ func (c *passChecks) renewedWaits() (n int) {
 func (c *passChecks) resetTimers() int {
 	p := c.program
 	stoppable := func(t datalog.Timer) bool { return c.runs.Spec.Pauses > 0 && p.OnlyInvariantsRead(t) }
-	return uncountedIf(c.restartableTimers() != nil || slices.ContainsFunc(p.Timers(), stoppable))
+	return uncountedIf(c.restartableTimers() != nil || c.interruptibleTimers() != nil || slices.ContainsFunc(p.Timers(), stoppable))
 }
 
 // restartableTimers lists the timers that a changing variable can restart, and that are not known to expire.
@@ -207,6 +203,16 @@ func (c *passChecks) restartableTimers() (list []datalog.Timer) {
 	for _, t := range p.Timers() {
 		if probe, _ := p.WithRestarts(t); probe != nil && !c.expiring[t.Timeout] {
 			list = append(list, t)
+		}
+	}
+	return list
+}
+
+// interruptibleTimers lists the timers that need a message in every round, and that are not known to get it.
+func (c *passChecks) interruptibleTimers() (list []datalog.TimedEvent) {
+	for _, e := range c.program.WithoutFaults().TimedEvents() {
+		if e.MayRecur && !c.expiring[e.Armed] {
+			list = append(list, e)
 		}
 	}
 	return list
@@ -224,8 +230,8 @@ const (
 // a proof. One such run refutes the warning that a timer never expires. The exact search must list
 // the inputs of all runs first, and cannot finish on a spec of the size of consensus/raft.
 func (c *passChecks) expiringTimers(ctx context.Context, work meter.Work) map[datalog.RelID]bool {
-	open := c.restartableTimers()
-	if open == nil || slices.Contains(c.proof.ExcludedWarnings, "timer-reset") {
+	open, events := c.restartableTimers(), c.interruptibleTimers()
+	if len(open)+len(events) == 0 || slices.Contains(c.proof.ExcludedWarnings, "timer-reset") {
 		return nil
 	}
 	ctx, cancel := meter.WithLimit(ctx, work)
@@ -237,7 +243,7 @@ func (c *passChecks) expiringTimers(ctx context.Context, work meter.Work) map[da
 		return nil
 	}
 	expiring := map[datalog.RelID]bool{}
-	for runs := 0; runs < timerRuns && len(expiring) < len(open); runs++ {
+	for runs := 0; runs < timerRuns && len(expiring) < len(open)+len(events); runs++ {
 		run, err := simulator.Next(ctx)
 		if err != nil {
 			break
@@ -249,8 +255,25 @@ func (c *passChecks) expiringTimers(ctx context.Context, work meter.Work) map[da
 				}
 			}
 		}
+		for _, e := range events {
+			if lasts(run, e.Armed) {
+				expiring[e.Armed] = true
+			}
+		}
 	}
 	return expiring
+}
+
+// lasts reports whether a tuple of a relation holds in two rounds in a row.
+func lasts(run random.Run, id datalog.RelID) bool {
+	for time := 1; time < run.Last; time++ {
+		for _, f := range run.Lineage.At(id, time) {
+			if _, found := run.Lineage.Find(id, time+1, run.Lineage.Args(f)); found {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func (c *passChecks) doubtfulKeys() (n int) {

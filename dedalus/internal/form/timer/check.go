@@ -146,6 +146,9 @@ func headVariables(c *ast.Clause) (list []*ast.Expr) {
 // WarnEvents warns about a timer whose body needs an event, as if that could start it.
 func WarnEvents(u *unit.Unit, p *datalog.Program) {
 	for _, a := range p.WithoutFaults().TimedEvents() {
+		if a.MayRecur {
+			continue // left to the search after a pass
+		}
 		name := p.SourceName(a.Relation)
 		u.Warn(ast.Span{Pos: a.Pos, Width: len(name)}, codeReset,
 			name+" holds for one round, but a timer runs only while its premises keep holding",
