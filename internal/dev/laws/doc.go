@@ -43,7 +43,10 @@
 // TestLawVerdictIsTheTheorem, whose code is in internal/dev/theorem, checks that no run contradicts the JSON
 // of verify, prove, test or check-certificate, on the programs of all generators.
 //
-// That law, Replay, Output and FrontEnds run the command line in process, so their tests are in cmd/molly.
+// TestLawNoPassWithADoubt, in internal/dev/slips, checks that no flawed spec with one slip passes despite a warning.
+//
+// TestLawVerdictIsTheTheorem, Replay, Output and FrontEnds run the command line in process, so their tests are
+// in cmd/molly.
 //
 // To extend the generator, add a row to [forms], [faultKinds] or [mistakes]. Every law then covers
 // the new feature, and fails unless it occurs together with every other feature.

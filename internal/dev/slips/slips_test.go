@@ -1,0 +1,215 @@
+package slips
+
+import (
+	"errors"
+	"flag"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly"
+	"molly/dedalus"
+	"molly/dedalus/syntax"
+	"molly/internal/dev/bundled"
+	"molly/internal/dev/volume"
+	"molly/protocols"
+	"molly/verify"
+	"molly/verify/expect"
+)
+
+var (
+	programs = flag.Int("programs", volume.Tiered(18, 120, 1200), "how many copies with a slip to verify")
+	seed     = flag.Uint64("seed", 1, "selects the specs and the slips")
+)
+
+// harmless lists the warnings that a pass may have. It does not read the classes of package dedalus, so that a
+// wrong class fails the test.
+var harmless = []string{"inferred-nodes", "latched", "unfinished", "unused-ignore"}
+
+// effort bounds the search of one copy, in which a slip can make the state grow.
+const effort = 2
+
+// subject is a spec with an expectation that it has a counterexample.
+type subject struct {
+	file    string
+	sources molly.Sources
+	options molly.Options
+	slips   map[Kind][]Slip // in the file and in its includes
+	fails   bool            // the original has failed under the bounds in options
+}
+
+// subjects copies the bundled specs and the examples to disk, because a user edits files.
+func subjects(t *testing.T) (list []*subject) {
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	if err == nil {
+		err = errors.Join(os.CopyFS(dir, protocols.Library()), os.CopyFS(filepath.Join(dir, "bugs"), os.DirFS("../../../examples/bugs")))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, _ := filepath.Glob(filepath.Join(dir, "bugs", "*_bug.ded"))
+	for _, p := range bundled.Bounded() {
+		files = append(files, filepath.Join(dir, p.File()))
+	}
+	for _, file := range files {
+		if s := flawed(t, file); s != nil {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// flawed returns nil if a file expects no counterexample.
+func flawed(t *testing.T, file string) *subject {
+	p, err := molly.Load(t.Context(), file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := &subject{file: file, slips: map[Kind][]Slip{}}
+	var expected []expect.Expectation
+	for _, source := range p.Sources() {
+		if source.Named {
+			expected, _ = expect.Parse(dedalus.Comments(t.Context(), source.Name, source.Text), p.Program)
+		}
+		for _, slip := range In(syntax.Parse(source.Name, source.Text)) {
+			s.slips[slip.Kind] = append(s.slips[slip.Kind], slip)
+		}
+	}
+	i := slices.IndexFunc(expected, func(e expect.Expectation) bool { return e.Verdict == expect.Counterexample })
+	if i < 0 {
+		return nil
+	}
+	s.sources.Define, s.options = expected[i].Define(nil), molly.Options{}.With(expected[i].Settings())
+	return s
+}
+
+// fixBounds checks that the original fails, and gives its bounds to the copies.
+func (s *subject) fixBounds(t *testing.T) {
+	if s.fails {
+		return
+	}
+	q, v, err := s.verify(t, nil, 0)
+	if err != nil || v.Kind != verify.Counterexample {
+		t.Fatalf("%s has no counterexample: %v", s.file, err)
+	}
+	s.options.EOT, s.options.EFF, s.fails = &q.Spec.EOT, &q.Spec.EFF, true
+	if q.Spec.CrashUntil > 0 {
+		s.options.CrashUntil = &q.Spec.CrashUntil
+	}
+}
+
+func (s *subject) verify(t *testing.T, overlay map[string]string, effort int) (*molly.Question, *molly.Verdict, error) {
+	sources := s.sources
+	sources.Overlay = overlay
+	p, err := sources.Load(t.Context(), s.file)
+	if err != nil {
+		return nil, nil, err
+	}
+	q, err := p.Choose(t.Context(), s.options, molly.ChooseOptions{Effort: effort})
+	if err != nil {
+		return nil, nil, err
+	}
+	v, err := q.Verify(t.Context(), molly.Search{Effort: effort})
+	return q, v, err
+}
+
+// doubts lists the codes of all that Molly knows against a pass.
+func doubts(q *molly.Question, v *molly.Verdict) []string {
+	list := q.Warnings()
+	for _, w := range v.Warnings {
+		list = append(list, dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Pos: w.Pos})
+	}
+	codes := doubtful(q.Program.Unignored(list))
+	if v.Vacuous || len(v.PropertiesWith(verify.StatusVacuous)) > 0 {
+		codes = append(codes, "vacuous")
+	}
+	return codes
+}
+
+func doubtful(list dedalus.Diagnostics) (codes []string) {
+	for _, d := range list {
+		if d.Severity == dedalus.Warning && !slices.Contains(harmless, d.Code) && !slices.Contains(codes, d.Code) {
+			codes = append(codes, d.Code)
+		}
+	}
+	return codes
+}
+
+type tally struct{ copies, rejected, failing, inconclusive, passing int }
+
+// try verifies the copy with a slip.
+func (s *subject) try(t *testing.T, slip Slip, n *tally) {
+	n.copies++
+	q, v, err := s.verify(t, map[string]string{slip.File.Name: slip.Apply()}, effort)
+	if internal, is := errors.AsType[*verify.InternalError](err); is {
+		t.Errorf("%s with %v: %v", s.file, slip, internal)
+	}
+	switch {
+	case v == nil:
+		n.rejected++
+	case v.Grade() == verify.GradeViolated:
+		n.failing++
+	case !v.Grade().Passes():
+		n.inconclusive++
+	case doubts(q, v) != nil:
+		n.passing++
+		t.Errorf("%s passes despite %s with %v", filepath.Base(s.file), strings.Join(doubts(q, v), ", "), slip)
+	default:
+		n.passing++
+		found, _ := q.Source().Lint(t.Context()) // only for the log
+		t.Logf("%s passes without a warning (lint has %q) with %v", filepath.Base(s.file), doubtful(found), slip)
+	}
+}
+
+func TestLawNoPassWithADoubt(t *testing.T) {
+	all, random := subjects(t), rand.New(rand.NewPCG(*seed, 27))
+	tallies := make([]tally, len(Kinds))
+	for i := range *programs {
+		k := i % len(Kinds)
+		admitting := slices.DeleteFunc(slices.Clone(all), func(s *subject) bool { return s.slips[Kinds[k]] == nil })
+		s := admitting[random.IntN(len(admitting))]
+		slips := s.slips[Kinds[k]]
+		s.fixBounds(t)
+		s.try(t, slips[random.IntN(len(slips))], &tallies[k])
+	}
+	searched := 0
+	for k, n := range tallies {
+		t.Logf("%s: %+v", Kinds[k], n)
+		searched += n.copies - n.rejected
+	}
+	if 4*searched < *programs {
+		t.Errorf("only %d of %d copies reached a search", searched, *programs)
+	}
+}
+
+// Few random slips hide the flaw, so a small sample may have none. This one does, and the checker must see its warning.
+func TestASlipThatHidesTheFlawIsInconclusive(t *testing.T) {
+	const text = `// molly: eot=4 eff=2 crashes=0 nodes=a,b
+persistent log;
+log("a", "x")@1;
+log("b", X)@async :- log("a", X), now("a", 1);
+sent(X) :- log("a", X);
+pre(X) :- log("a", X);
+post(X) :- log("b", X), sent(X);
+post(X) :- log("a", X), notin sent(X);
+`
+	for _, test := range []struct {
+		text string
+		want verify.Grade
+	}{
+		{text, verify.GradeViolated},
+		{strings.Replace(text, "notin sent", "notin "+misspell("sent"), 1), verify.GradeInconclusive},
+	} {
+		s := &subject{file: "-", sources: molly.Sources{Stdin: strings.NewReader(test.text)}}
+		q, v, err := s.verify(t, nil, effort)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if v.Grade() != test.want || (doubts(q, v) != nil) != (test.want == verify.GradeInconclusive) {
+			t.Errorf("%s has the grade %v and the doubts %q; want the grade %v", test.text, v.Grade(), doubts(q, v), test.want)
+		}
+	}
+}
