@@ -185,14 +185,8 @@ func (p *Program) keepingCounterexamples(ctx context.Context, o Options) (*Quest
 	return own, nil
 }
 
-// chosenVerdict returns the verdict of q.Choice without the warnings that depend on its bounds.
-func (q *Question) chosenVerdict() *Verdict {
-	v := *q.Choice.Verdict
-	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(w verify.Warning) bool {
-		return w.Code == "silent-node" && !q.boundsMatter()
-	})
-	return &v
-}
+// chosenVerdict returns a copy of the verdict of q.Choice.
+func (q *Question) chosenVerdict() *Verdict { return new(*q.Choice.Verdict) }
 
 // boundsMatter reports whether the user has set the bounds, or a pass depends on them.
 func (q *Question) boundsMatter() bool {

@@ -34,7 +34,9 @@ func (p *Program) Judges(code string) bool {
 	switch {
 	case slices.Contains(evaluated, code):
 		return false
-	case code == "horizon", code == report.CodeNoEffect, code == codeInadmissible:
+	case code == "horizon", code == codeInadmissible: // a flag or an expectation can set bounds that need the comment
+		return false
+	case code == report.CodeNoEffect:
 		return p.settings.EOT != nil
 	case code == report.CodeNoMatch, code == report.CodeMisspelled:
 		return p.settings.Nodes != nil

@@ -21,6 +21,7 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 	warn := func(kind, reason string) {
 		d := Warned(codeInadmissible, "no %s is admissible under %v: %s", kind, spec, reason)
 		d.Pos, d.Line = p.settings.Pos, p.Line(p.settings.Pos)
+		d.Harmless = p.switchesOff(kind, spec)
 		list = append(list, d)
 	}
 	for _, e := range admissible.Excluded(spec, s.Nodes) {
@@ -30,6 +31,22 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 		warn("lost write", "only a restart loses unsynced writes; set crashes and restarts")
 	}
 	return list
+}
+
+// switchesOff reports whether a failure model sets the directive's bound for a kind of fault to 0. That is
+// deliberate, although other settings or declarations are left without an effect.
+func (p *Program) switchesOff(kind string, spec failure.Spec) bool {
+	own := p.settings
+	noCrashes := own.Crashes != nil && *own.Crashes > 0 && spec.Crashes == 0
+	switch kind {
+	case "crash", "restart":
+		return noCrashes
+	case "lost write":
+		return own.Restarts != nil // it is 0 here, or a flag has made it so
+	case "pause":
+		return own.Pauses != nil && *own.Pauses > 0 && spec.Pauses == 0
+	}
+	return false
 }
 
 // unskewed warns if the program reads localtime although all clocks are exact, unless the directive

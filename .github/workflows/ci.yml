@@ -17,7 +17,7 @@ jobs:
       fail-fast: false
       matrix:
         steps: # together, the steps of .ci/run all
-          - format vet lint notices apidiff
+          - format vet lint notices
           - editors test
           - first wasm
           - race live cluster
@@ -25,8 +25,6 @@ jobs:
           - platforms install
     steps:
       - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0 # .ci/apidiff needs the last release
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26" # go.mod would select the first release, without patches

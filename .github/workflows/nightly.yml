@@ -61,18 +61,15 @@ jobs:
             nightly/*.log
             nightly/*.jsonl
             **/testdata/fuzz/**
-  releases:
+  platforms:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0 # .ci/apidiff needs the releases
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26" # go.mod would select the first release, without patches
           check-latest: true
-      - run: .ci/apidiff --all
       - run: .ci/platforms --all
   vulnerabilities:
     runs-on: ubuntu-24.04

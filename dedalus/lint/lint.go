@@ -54,8 +54,8 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 // evaluatedCodes are the findings that require evaluation; commandCodes are warnings that other commands
 // can give although lint does not.
 var (
-	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "no-return", "racing-updates", "silent-node", "unreachable", "wide-excuse"}
-	commandCodes   = []string{"inferred-nodes", "second-opinion", "stale-figure", "two-headers", "unfinished", "vacuous"}
+	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "no-return", "racing-updates", "unreachable", "wide-excuse"}
+	commandCodes   = []string{"inferred-nodes", "second-opinion", "silent-node", "stale-figure", "two-headers", "unfinished", "vacuous"}
 )
 
 // evaluate runs the dynamic checks, and reports whether they covered all executions.

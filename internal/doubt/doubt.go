@@ -24,6 +24,10 @@ import (
 // Check sets the doubts of a verdict, and adds the warnings that need searches of their own. answer is nil if the
 // user has given the bounds. runs is from [decide.Given], and has the bounds of the verdict.
 func Check(ctx context.Context, source *dedalus.Program, runs decide.Problem, answer *decide.Answer, v *verify.Verdict) {
+	v.Warnings = slices.Clone(v.Warnings)
+	if answer != nil && (answer.Asked.OpenEOT || decide.ProofOf(answer) != nil) { // a longer run may reach the node
+		v.Warnings = slices.DeleteFunc(v.Warnings, func(w verify.Warning) bool { return w.Code == "silent-node" })
+	}
 	// An unfinished search without bounds can still have proofs of some invariants.
 	if v.Kind == verify.Counterexample || (v.Kind != verify.Certified && answer == nil) {
 		return
@@ -42,9 +46,6 @@ func Check(ctx context.Context, source *dedalus.Program, runs decide.Problem, an
 	if c.proof != nil {
 		c.runs = shortRuns(ctx, source, c.options(), c.proof)
 	}
-	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(w verify.Warning) bool {
-		return w.Code == "silent-node" && !bounds.Matter
-	})
 	if v.Kind == verify.Certified {
 		v.Warnings = merged(v.Warnings, c.run(ctx))
 	}

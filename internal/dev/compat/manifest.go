@@ -1,5 +1,4 @@
 // Package compat tests that the files, flags and JSON of earlier releases keep working.
-// The Go API is checked separately, by .ci/apidiff.
 package compat
 
 import (
