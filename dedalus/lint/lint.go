@@ -54,8 +54,8 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 // evaluatedCodes are the findings that require evaluation; commandCodes are warnings that other commands
 // can give although lint does not.
 var (
-	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "negative-remainder", "no-header", "no-node", "no-return", "racing-updates", "silent-node", "unreachable", "wide-excuse"}
-	commandCodes   = []string{"inferred-nodes", "second-opinion", "stale-figure", "two-headers", "unfinished", "vacuous"}
+	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "negative-remainder", "no-header", "no-node", "no-return", "racing-updates", "unreachable", "wide-excuse"}
+	commandCodes   = []string{"inferred-nodes", "second-opinion", "silent-node", "stale-figure", "two-headers", "unfinished", "vacuous"}
 )
 
 // evaluate runs the dynamic checks, and reports whether they covered all executions.
@@ -170,7 +170,7 @@ func (l *linter) racingUpdates() error {
 func (l *linter) hiddenWaits() error {
 	list, err := l.world.HiddenWaits(l.ctx, verify.Symbolic)
 	o := verify.Options{Spec: l.setting.Spec, Nodes: l.setting.Nodes}
-	l.warned(verify.WithoutFiniteWaits(l.ctx, l.datalog(), o, list))
+	l.warned(verify.WithoutFiniteWaits(l.ctx, l.datalog(), o, list, nil))
 	for _, w := range list {
 		l.tolerated = append(l.tolerated, dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Pos: w.Pos})
 	}

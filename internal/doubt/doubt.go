@@ -24,11 +24,15 @@ import (
 // Check sets the doubts of a verdict, and adds the warnings that need searches of their own. answer is nil if the
 // user has given the bounds. runs is from [decide.Given], and has the bounds of the verdict.
 func Check(ctx context.Context, source *dedalus.Program, runs decide.Problem, answer *decide.Answer, v *verify.Verdict) {
+	v.Warnings = slices.Clone(v.Warnings)
+	if answer != nil && (answer.Asked.OpenEOT || decide.ProofOf(answer) != nil) { // a longer run may reach the node
+		v.Warnings = slices.DeleteFunc(v.Warnings, func(w verify.Warning) bool { return w.Code == "silent-node" })
+	}
 	// An unfinished search without bounds can still have proofs of some invariants.
 	if v.Kind == verify.Counterexample || (v.Kind != verify.Certified && answer == nil) {
 		return
 	}
-	c := &passChecks{runs: runs, source: source.Datalog(), answer: answer, strategy: runs.Strategy, effort: runs.Effort}
+	c := &passChecks{runs: runs, written: source, source: source.Datalog(), answer: answer, strategy: runs.Strategy, effort: runs.Effort}
 	if v.Strategy == verify.Classes { // the symbolic search has lost the race
 		c.strategy = v.Strategy
 	}
@@ -42,9 +46,6 @@ func Check(ctx context.Context, source *dedalus.Program, runs decide.Problem, an
 	if c.proof != nil {
 		c.runs = shortRuns(ctx, source, c.options(), c.proof)
 	}
-	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(w verify.Warning) bool {
-		return w.Code == "silent-node" && !bounds.Matter
-	})
 	if v.Kind == verify.Certified {
 		v.Warnings = merged(v.Warnings, c.run(ctx))
 	}
@@ -60,7 +61,7 @@ func CheckProof(ctx context.Context, source *dedalus.Program, r *prove.Result) (
 		return nil
 	}
 	o := verify.Options{Spec: r.Options.Spec, Nodes: r.Options.Nodes, Outcomes: r.Options.Outcomes, MaxFacts: r.Options.MaxFacts}
-	c := &passChecks{runs: shortRuns(ctx, source, o, r), source: source.Datalog(), proof: r}
+	c := &passChecks{runs: shortRuns(ctx, source, o, r), written: source, source: source.Datalog(), proof: r}
 	open := decide.Problem{Program: c.source, Options: o, OpenEOT: true, OpenEFF: true}
 	bounds := Bounds{Spec: c.runs.Spec, Nodes: o.Nodes, Open: &open}
 	c.program = forRuns(ctx, c.runs)
