@@ -169,7 +169,8 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 		if next := s.prepare(ctx, s.problem.instance()); next.program != nil {
 			s.known.noteUnfinished(next.scope, s.progress)
 		}
-		return scopeGrowth*work <= s.forecast().most
+		validation := r.ValidationWork // it has nearly the same budget for every scope
+		return scopeGrowth*(work-validation)+validation <= s.forecast().most
 	case s.outdated():
 		return false
 	}

@@ -47,14 +47,25 @@ type Suspect struct {
 // judged in each round from EOT on. The audit ends early if the context does, or at a size limit.
 func Audit(ctx context.Context, source *datalog.Program, o verify.Options, quiet int) iter.Seq[Suspect] {
 	return func(yield func(Suspect) bool) {
+		for suspect := range AuditRuns(ctx, source, o, quiet) {
+			if suspect != nil && !yield(*suspect) {
+				return
+			}
+		}
+	}
+}
+
+// AuditRuns yields the outcome of every run of [Audit], which is nil if it contradicts no pass. An error is the last
+// element, and can come with a suspect.
+func AuditRuns(ctx context.Context, source *datalog.Program, o verify.Options, quiet int) iter.Seq2[*Suspect, error] {
+	return func(yield func(*Suspect, error) bool) {
 		reach := clock.Reach(source)
 		goesOn := func(run Run, rounds int) bool {
 			suspect, err := Outlast(ctx, source, o, run.Faults, reach+rounds)
 			if err != nil && run.Fails { // the limit must not hide what the short run has shown
 				suspect = &Suspect{o.Spec, run.Faults, run.Final}
 			}
-			wanted := suspect == nil || yield(*suspect)
-			return wanted && err == nil
+			return yield(suspect, err) && err == nil
 		}
 		if !goesOn(Run{}, freeRounds) {
 			return
@@ -65,6 +76,9 @@ func Audit(ctx context.Context, source *datalog.Program, o verify.Options, quiet
 			if run, err = s.Next(ctx); err == nil && !goesOn(run, randomRounds) {
 				return
 			}
+		}
+		if err != nil {
+			yield(nil, err)
 		}
 	}
 }

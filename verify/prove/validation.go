@@ -3,6 +3,7 @@ package prove
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 
 	"molly/datalog"
@@ -19,6 +20,21 @@ import (
 
 // validateClaim is a variable because most tests of this package must see a false proof, instead of its withdrawal.
 var validateClaim = validate.Check
+
+// Validation has the numbers of tests that the proofs of a result have passed on the spec itself.
+type Validation struct {
+	Searches  int `json:"searches"`   // the exact searches, each under larger bounds
+	LongRuns  int `json:"long_runs"`  // the runs that outlast the timers
+	ShortRuns int `json:"short_runs"` // the short random runs
+	Images    int `json:"images"`     // the short runs that were also found in the proved system
+}
+
+func (v *Validation) add(c validate.Counts) {
+	v.Searches += c.Searches
+	v.LongRuns += c.LongRuns
+	v.ShortRuns += c.ShortRuns
+	v.Images += c.Images
+}
 
 // basis is the object of a proof, as far as a validation needs it.
 type basis struct {
@@ -44,9 +60,11 @@ func (o Options) claim(p *datalog.Program, recovery int, b basis) validate.Claim
 // the error that replace them.
 func (r *Result) review(ctx context.Context, p *datalog.Program, work meter.Work) (*Result, error) {
 	for _, claim := range r.claims(p) {
-		if replaced, err := r.heed(ctx, p, validateClaim(ctx, claim, work)); replaced != nil {
+		found := validateClaim(meter.Counting(ctx, &r.ValidationWork), claim, work)
+		if replaced, err := r.heed(ctx, p, found); replaced != nil {
 			return replaced, err
 		}
+		r.Validation.add(found.Counts)
 	}
 	if r.Verdict == Proved || r.Safety != nil {
 		if err := checkCaps(ctx, p, r.Options); err != nil {
@@ -91,10 +109,23 @@ func (r *Result) heed(ctx context.Context, p *datalog.Program, found validate.Re
 			o.found.reportWaiting(w)
 		}
 	}
-	if found.Mismatch == nil {
-		return nil, nil
+	if why := objection(found); why != nil {
+		return withdrawn, unsupported(why)
 	}
-	return withdrawn, unsupported(obstacle.Withdrawn.Because(found.Mismatch))
+	return nil, nil
+}
+
+// objection returns why a proof does not stand after its validation, or nil.
+func objection(found validate.Result) *obstacle.Obstacle {
+	switch {
+	case found.Mismatch != nil:
+		return obstacle.Withdrawn.Because(found.Mismatch)
+	case errors.As(found.Err, new(*validate.NoRunError)):
+		return obstacle.Unvalidated.Because(found.Err)
+	case found.Err != nil:
+		return obstacle.Withdrawn.Because(fmt.Errorf("its validation has failed: %v", found.Err))
+	}
+	return nil
 }
 
 // confirmViolation shortens and replays a violating run. With a *verify.ProgramError, it returns the witness too.
@@ -143,17 +174,14 @@ func (o Options) replay(
 	return w, nil
 }
 
-// withdrawal returns the obstacle of a proof that a run contradicts, or nil. It is for callers that need no
+// withdrawal returns the obstacle of a proof that fails its validation, or nil. It is for callers that need no
 // counterexample.
 func withdrawal(ctx context.Context, c validate.Claim, work meter.Work) error {
-	if mismatch := validateClaim(ctx, c, work).Mismatch; mismatch != nil {
-		return obstacle.Withdrawn.Because(mismatch)
+	if why := objection(validateClaim(ctx, c, work)); why != nil {
+		return why
 	}
 	return nil
 }
-
-// certificateWork stands for the work of a stored proof, which thus gets the validation of a large one.
-const certificateWork = 2 * meter.Second
 
 // validate rejects a certificate that has passed its check, if a run contradicts it. built is the system of a proof
 // on the circuit.
@@ -167,8 +195,13 @@ func (c *Certificate) validate(ctx context.Context, checked proofcheck.Checked, 
 	} else if built != nil {
 		b.system = built.image
 	}
-	if err := withdrawal(ctx, c.Options().claim(checked.Program, c.Recovery, b), certificateWork); err != nil {
-		return invalid("%v", err)
+	found := validateClaim(ctx, c.Options().claim(checked.Program, c.Recovery, b), 0)
+	switch why := objection(found); {
+	case why == nil:
+		return nil
+	case found.Mismatch == nil: // the certificate may well be correct
+		return unsupported(why)
+	default:
+		return invalid("%v", why)
 	}
-	return nil
 }

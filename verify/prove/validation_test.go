@@ -125,8 +125,8 @@ func TestLawValidationKeepsTrueProofs(t *testing.T) {
 		source, p, o := generators[seed%len(generators)](t, seed/len(generators))
 		r := unreviewed(t, p, o, meter.Work(volume.Tiered(1, 5, 5))*meter.Second/20)
 		for _, claim := range r.claims(p.Datalog()) {
-			if found := validate.Check(t.Context(), claim, 0); found.Mismatch != nil {
-				t.Errorf("seed %d, under %v: %v\n%s", seed, o.Spec, found.Mismatch, source)
+			if found := validate.Check(t.Context(), claim, 0); objection(found) != nil {
+				t.Errorf("seed %d, under %v: %v\n%s", seed, o.Spec, objection(found), source)
 			}
 			proofs++
 			for _, kind := range kindsOf(r) {
@@ -222,4 +222,37 @@ func TestValidationRejectsACertificate(t *testing.T) {
 	must(t, c.validate(t.Context(), checked, nil))
 	c.Recovery--
 	wantRejection(t, c.validate(t.Context(), checked, nil), "has not recovered")
+}
+
+func TestValidationCountsItsRuns(t *testing.T) {
+	withValidation(t)
+	p, o := problem(t, "delivery/ack", "")
+	r, err := Prove(t.Context(), p.Datalog(), o)
+	must(t, err)
+	if v := r.Validation; min(v.Searches, v.LongRuns, v.ShortRuns, v.Images) == 0 {
+		t.Errorf("a phase has done nothing: %+v", v)
+	}
+}
+
+func TestAFailedValidationIsNoPass(t *testing.T) {
+	withValidation(t)
+	p, o := problem(t, "delivery/ack", "")
+	proof, err := Prove(t.Context(), p.Datalog(), o)
+	must(t, err)
+	for want, spoil := range map[obstacle.Kind]func(*Options){
+		obstacle.Unvalidated: func(o *Options) { o.MaxFacts = 1 },
+		obstacle.Withdrawn:   func(o *Options) { o.Spec.Crashes = -1 },
+	} {
+		r := *proof
+		spoil(&r.Options)
+		if replaced, err := r.review(t.Context(), p.Datalog(), 0); replaced == nil || !want.Has(err) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+	validateClaim = func(context.Context, validate.Claim, meter.Work) validate.Result {
+		return validate.Result{Err: errors.New("the evaluator has failed")}
+	}
+	if err := proof.Certificate(p).Check(t.Context(), p); !errors.As(err, new(*UnsupportedError)) {
+		t.Errorf("the check of the certificate gives %v", err)
+	}
 }

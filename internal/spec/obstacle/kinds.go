@@ -172,6 +172,7 @@ const (
 const (
 	Withdrawn Kind = "the proof was withdrawn, because {cause}; " +
 		"this is a bug in Molly, so please report it with the spec"
+	Unvalidated     Kind = "a proof was found, but no run is small enough to test it: {cause}"
 	UnreplayedAudit Kind = "a run violates an invariant by round {count}, but its replay did not finish: {cause}"
 )
 

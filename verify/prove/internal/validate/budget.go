@@ -9,16 +9,15 @@ import (
 // budget has the work of each phase.
 type budget struct{ exact, long, short meter.Work }
 
-// budgetFor lets the validation grow with the proof, because one command can make many tiny proofs. Its limits keep
-// it short after an interrupt or a timeout.
+// budgetFor lets the validation grow with the proof. A quick proof can be as wrong as a slow one, so each phase has a
+// floor. The limits keep the validation short after an interrupt or a timeout.
 func budgetFor(proving meter.Work) budget {
 	const milli = meter.Second / 1000
-	within := func(least, work, most meter.Work) meter.Work { return min(max(least, work), most) }
+	upTo := func(most meter.Work) meter.Work { return min(max(50*milli, proving/40), most) }
 	return budget{
-		// More would add little, because a large spec allows only a few rounds.
-		exact: within(2*milli, proving/4, 10*milli),
-		long:  within(50*milli, proving/40, 250*milli),
-		short: max(within(4*milli, proving/4, 50*milli), min(proving/40, 150*milli)),
+		exact: 10 * milli, // more would add little, because a large spec allows only a few rounds
+		long:  upTo(250 * milli),
+		short: upTo(150 * milli),
 	}
 }
 

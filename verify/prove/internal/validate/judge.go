@@ -46,6 +46,7 @@ func (v *validation) examine(ctx context.Context, o verify.Options, faults []fai
 	// A limit must not discard a violation, and one run costs less than finding it did.
 	r, err := v.evaluate(context.WithoutCancel(ctx), o, faults)
 	if err != nil {
+		v.Err = err
 		return
 	}
 	v.judge(ctx, r)
@@ -90,7 +91,9 @@ func (v *validation) follow(ctx context.Context, r *run) {
 	found := &Violation{Spec: r.options.Spec, Faults: r.faults}
 	found.Spec.EOT = max(later.Lasts, later.Unsafe)
 	switch {
-	case err != nil, later.Clears > 0:
+	case err != nil:
+		v.stop(ctx, err)
+	case later.Clears > 0:
 	case later.Unsafe > 0:
 		v.Violation = found
 	case later.Repeats && r.isCovered() && len(v.Caps) == 0: // under a cap, the longer run may exceed it

@@ -17,11 +17,13 @@ import (
 	"errors"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/random"
 	"molly/internal/spec/clock"
+	"molly/internal/spec/obligation"
 	"molly/verify"
 )
 
@@ -56,8 +58,19 @@ const (
 
 func (c *Claim) hasRecoveryTime() bool { return c.Recovery != Eventually && c.Recovery != OnlySafety }
 
-// Result has the findings of a validation. The proof stands if Mismatch is nil.
+// Counts has the amount of testing that a proof has passed.
+type Counts struct {
+	Searches  int // the exact searches that have finished, each under larger bounds
+	LongRuns  int
+	ShortRuns int
+	Images    int // the short runs whose image was found
+}
+
+// Result has the findings of a validation. The proof stands if Mismatch and Err are nil.
 type Result struct {
+	Counts
+	// Err is the reason why the proof could not be tested. It is a *NoRunError, or else a bug.
+	Err error
 	// Mismatch describes a run that the claim covers, and that contradicts the claim or has no image.
 	Mismatch error
 	// Violation is a run that violates a property for good, even if a cap excludes it. It can be nil.
@@ -65,6 +78,11 @@ type Result struct {
 	// Waiting is a run that violates a progress property for as long as it was followed. It can be nil.
 	Waiting *Violation
 }
+
+// NoRunError means that size limits have prevented every search and every run.
+type NoRunError struct{ Limit error }
+
+func (e *NoRunError) Error() string { return e.Limit.Error() }
 
 // Violation is a run that has a violation or an error at its EOT.
 type Violation struct {
@@ -91,6 +109,7 @@ type validation struct {
 	Claim
 	Result
 	simulators map[shape]*random.Simulator
+	limit      error // the latest one that has ended a phase
 }
 
 // Check validates a proof that has taken some work. It is deterministic, because it has its own budget and ignores
@@ -111,10 +130,24 @@ func Check(ctx context.Context, c Claim, proving meter.Work) Result {
 		phase.run(limited)
 		cancel()
 	}
+	if !v.ended() && v.Counts == (Counts{}) {
+		v.Err = &NoRunError{v.limit}
+	}
 	return v.Result
 }
 
-func (v *validation) ended() bool { return v.Mismatch != nil || v.Violation != nil }
+func (v *validation) ended() bool { return v.Mismatch != nil || v.Violation != nil || v.Err != nil }
+
+// stop records the error that ends a phase. The work and the size limits may end it, but any other error is a failure.
+func (v *validation) stop(ctx context.Context, err error) {
+	tooLarge := errors.As(err, new(*eval.LimitError)) || errors.As(err, new(*datalog.ListingError))
+	outOfWork := ctx.Err() != nil && !errors.As(err, new(*verify.InternalError))
+	if tooLarge || outOfWork || errors.As(err, new(*obligation.SlowError)) {
+		v.limit = err
+	} else {
+		v.Err = err
+	}
+}
 
 // searchExactly checks the claim under ever larger bounds.
 func (v *validation) searchExactly(ctx context.Context) {
@@ -135,11 +168,15 @@ func (v *validation) searchExactly(ctx context.Context) {
 			v.examine(ctx, o, wrong.Scenario)
 			return
 		} else if err != nil {
+			v.stop(ctx, err)
 			return
 		} else if len(verdict.Findings) > 0 {
 			v.examine(ctx, o, verdict.Findings[0].Scenario)
 			return
+		} else if verdict.Kind != verify.Certified { // at a limit
+			return
 		}
+		v.Searches++
 	}
 }
 
@@ -151,9 +188,16 @@ func (v *validation) audit(ctx context.Context) {
 	}
 	for _, horizon := range random.Horizons(v.Program, least) {
 		o := v.Options(max(horizon+v.wait(), v.EarliestEnd), horizon)
-		for suspect := range random.Audit(ctx, v.Program, o, horizon) {
-			o.Spec = suspect.Spec
-			v.examine(ctx, o, suspect.Faults)
+		for suspect, err := range random.AuditRuns(ctx, v.Program, o, horizon) {
+			if err != nil {
+				v.stop(ctx, err)
+			} else {
+				v.LongRuns++
+			}
+			if suspect != nil {
+				o.Spec = suspect.Spec
+				v.examine(ctx, o, suspect.Faults)
+			}
 			if v.ended() {
 				return
 			}
@@ -192,24 +236,35 @@ func (v *validation) sample(ctx context.Context) {
 		system = v.System()
 	}
 	for number := 0; number < shortRuns && !v.ended(); number++ {
-		s := v.shapeOf(number)
-		var faults []failure.Fault
-		var err error
-		if number != 1 {
-			faults, err = v.draw(ctx, s)
-		}
-		var r *run
-		if err == nil {
-			r, err = v.evaluate(ctx, v.Options(s.eot, s.eff), faults)
-		}
+		r, err := v.shortRun(ctx, number)
 		if err != nil {
+			v.stop(ctx, err)
 			return
 		}
+		v.ShortRuns++
 		v.judge(ctx, r)
 		if system != nil && !v.ended() {
 			v.Mismatch = system.findImage(ctx, r, v.EarliestEnd)
+			if v.Mismatch == nil && ctx.Err() == nil {
+				v.Images++
+			}
 		}
 	}
+}
+
+// shortRun evaluates the short run with some number. The first ignores the budget, so that even the largest spec has one.
+func (v *validation) shortRun(ctx context.Context, number int) (_ *run, err error) {
+	if number == 0 {
+		ctx = context.WithoutCancel(ctx)
+	}
+	s := v.shapeOf(number)
+	var faults []failure.Fault
+	if number != 1 {
+		if faults, err = v.draw(ctx, s); err != nil {
+			return nil, err
+		}
+	}
+	return v.evaluate(ctx, v.Options(s.eot, s.eff), faults)
 }
 
 // draw returns the faults and inputs of a random run.
