@@ -116,9 +116,10 @@ func (c *Campaign) runAll(ctx context.Context, first int, shard *Shard) (*Result
 
 // checkCoverage adds the checks that apply to the campaign as a whole.
 func (c *Campaign) checkCoverage(r *Result) {
-	if did := r.Did; did[node.Deliver]+did[node.Fire]+did[node.Command]+did[node.Stabilize] == 0 {
-		r.Coverage.Warnings["no run delivered a message, fired a timer or sent a command"] = true
-	}
+	steps := r.Did[node.Deliver] + r.Did[node.Fire] + r.Did[node.Command] + r.Did[node.Stabilize]
+	r.Coverage.Require("steps", steps > 0, func() string {
+		return "no run delivered a message, fired a timer or sent a command: give timers or commands a weight in the plan"
+	})
 	for name := range c.Plan.Timers {
 		r.Coverage.RequireTimer(name)
 	}

@@ -61,10 +61,15 @@ func (u *termUse) noteString(value, literal any) {
 	u.closest[want] = got
 }
 
-// coverStrings only warns, because similar strings such as "reader" and "leader" can both be meant.
+// coverStrings reports a string that never occurs, although a similar one does. In a search that is a gap, because a
+// misspelled condition tests nothing. A single execution need not reach every value.
 func (u *termUse) coverStrings(coverage *node.Coverage, term *notNode) {
+	check := coverage.Require
+	if coverage.Single {
+		check = coverage.Expect
+	}
 	for want, got := range u.closest {
-		coverage.Expect("string "+term.text+want, got == want, func() string {
+		check("string "+term.text+want, got == want, func() string {
 			return fmt.Sprintf("%s: the value is never %q; did you mean %q?", term.text, want, got)
 		})
 	}

@@ -23,7 +23,7 @@ func TestSuspectConditions(t *testing.T) {
 		{`all.n > 1`, `{"role":"backup"}`, "", "includes b"},
 		{`all.n > 1`, `null`, "", "includes b"},
 		{`any.n > 2`, `{"acked":true}`, "", ""},
-		{`a.role == "laeder"`, `{}`, "", `did you mean "leader"?`},
+		{`a.role == "laeder"`, `{}`, `did you mean "leader"?`, ""},
 		{`a.role == "broken"`, `{}`, "", ""},
 		{`all.role == "reader"`, `{"role":"reader"}`, "", ""},
 	} {

@@ -32,7 +32,15 @@ func (r *Runner) expect(_ context.Context, rest string) error {
 	case !holds:
 		return &ExpectError{rest}
 	}
+	r.accept(p)
 	return nil
+}
+
+// accept marks the current violation as expected, if a condition that holds mentions it.
+func (r *Runner) accept(p *predicate.Predicate) {
+	if v := r.Session.World.Violation(); v != nil && p.ReadsViolation() {
+		r.expected = append(r.expected, v.Fingerprint)
+	}
 }
 
 func (r *Runner) until(ctx context.Context, rest string) error {
@@ -56,6 +64,7 @@ func (r *Runner) until(ctx context.Context, rest string) error {
 	if !f.Holds {
 		return fmt.Errorf("condition not reached within %d steps (%d executions)", f.Depth, f.Executions)
 	}
+	r.accept(p)
 	fmt.Fprintf(r.Out, "%s: after %d steps (%d executions)\n", rest, len(f.Steps), f.Executions)
 	for _, e := range r.Session.World.Events()[begin:] {
 		r.print(e)

@@ -54,7 +54,30 @@ type Runner struct {
 	// Undecided is the first [node.Event.Undecided] on any path of the script, or nil.
 	Undecided *node.Violation
 
-	marks map[string]*session.State
+	marks      map[string]*session.State
+	violations []*node.Violation // the first of each path of the script, without repeated fingerprints
+	expected   []string          // the fingerprints that an expect or until statement has accepted
+}
+
+// Unexpected returns the first violation on any path of the script that no expect or until statement has accepted,
+// or nil. A statement accepts the current violation if its condition mentions violation and holds.
+func (r *Runner) Unexpected() *node.Violation {
+	r.noteViolation()
+	for _, v := range r.violations {
+		if !slices.Contains(r.expected, v.Fingerprint) {
+			return v
+		}
+	}
+	return nil
+}
+
+// noteViolation records the violation of the current path, which a later statement can leave.
+func (r *Runner) noteViolation() {
+	v := r.Session.World.Violation()
+	isSame := func(other *node.Violation) bool { return other.Fingerprint == v.Fingerprint }
+	if v != nil && !slices.ContainsFunc(r.violations, isSame) {
+		r.violations = append(r.violations, v)
+	}
 }
 
 // Run runs a script. The error is an *Error or the context's.
@@ -125,6 +148,7 @@ func (r *Runner) Do(ctx context.Context, text string) error {
 		known := slices.Sorted(maps.Keys(verbs))
 		return fmt.Errorf("unknown statement %q; expected one of %s", verb, strings.Join(known, ", "))
 	}
+	r.noteViolation()
 	return do(r, ctx, strings.TrimSpace(rest))
 }
 

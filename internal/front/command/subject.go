@@ -136,7 +136,7 @@ func (s Subject) runScript(ctx context.Context, system *node.System, o Step) err
 	r := script.Runner{Session: x, Out: o.Out, Save: save, Explain: s.Explain, Verbose: o.Verbose}
 	err = r.Run(ctx, o.Name, o.Script)
 	if v := cmp.Or(r.Undecided, x.World.Undecided()); err == nil {
-		err = undecided(v)
+		err = cmp.Or(unexpected(r.Unexpected()), undecided(v))
 	} else if v != nil {
 		err = fmt.Errorf("%w\nundecided: %s", err, v.Text)
 	}
@@ -146,6 +146,14 @@ func (s Subject) runScript(ctx context.Context, system *node.System, o Step) err
 		}
 	}
 	return err
+}
+
+// unexpected returns the outcome for a violation that a script does not expect, or nil if v is nil.
+func unexpected(v *node.Violation) error {
+	if v == nil {
+		return nil
+	}
+	return cli.Exit(cli.Violation, "unexpected violation: "+v.Text+"\nIf the script should reach it, add the line: expect violation")
 }
 
 // undecided returns the outcome for a possible violation, or nil if v is nil.
