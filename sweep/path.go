@@ -27,7 +27,8 @@ const (
 	// Stopped means that a resource limit or an interrupt ended the sweep.
 	Stopped Ending = "stopped"
 	// Inconclusive means that the largest EOT is too small. Either the path has no certified cell although
-	// longer runs resolve its violations, or a limit has ended those runs; see Path.Unresolved.
+	// longer runs resolve its violations, or a limit has ended those runs (Path.Unresolved), or the certified
+	// runs omit a part of the protocol (Path.TooShort).
 	Inconclusive Ending = "inconclusive"
 )
 
@@ -57,6 +58,8 @@ type Path struct {
 	// Unresolved is the first cell whose violation persists up to the largest EOT, and whose longer runs
 	// have reached a limit.
 	Unresolved *Cell
+	// TooShort is the reason why Largest is no pass, such as a timer that cannot expire by its EOT, or "".
+	TooShort string
 	// Scenarios is the number of admissible scenarios of [Path.Reported], or nil if it is unknown.
 	Scenarios *big.Int
 	// Err is the reason why a stopped path ended.
@@ -207,6 +210,10 @@ func (w *walk) follow() (Ending, error) {
 		return Inconclusive, nil
 	case w.path.Largest == nil:
 		return NoGoodRun, nil
+	}
+	w.path.TooShort = w.sweep.tooShort(w.ctx, w.path.Largest.Spec)
+	if w.path.TooShort != "" {
+		return Inconclusive, nil
 	}
 	return Certified, nil
 }

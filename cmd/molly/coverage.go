@@ -32,7 +32,7 @@ func (t *tool) coverageCommand() *cobra.Command {
 	flags.IntVar(&f.extraRounds, "extra-rounds", coverage.DefaultExtraRounds,
 		"verify surviving mutants again with `N` more rounds (0: do not)")
 	flags.BoolVar(&f.brief, "brief", false, "omit the annotated source")
-	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 if larger bounds reveal a violation")
+	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 if a mutant fails only at larger bounds")
 	f.page.register(c, "the result")
 	return c
 }

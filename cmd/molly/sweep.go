@@ -36,6 +36,8 @@ type sweepFlags struct {
 	options verify.Options
 	picture cli.DrawFlag
 	page    pageFlag
+
+	crashesGiven bool
 }
 
 func (t *tool) sweepCommand() *cobra.Command {
@@ -45,7 +47,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	f.sources.registerJSON(c)
 	flags := c.Flags()
 	flags.VarP(&f.nodes, "nodes", "N", "node names")
-	flags.VarP(&f.crashes, "crashes", "c", "maximum number of crashes, or a range of maximums")
+	flags.VarP(&f.crashes, "crashes", "c", "maximum number of crashes, or a range of maximums; a directive can raise the default")
 	f.wider.Register(c)
 	flags.IntVar(&f.maxEOT, "max-eot", 20, "largest EOT to try")
 	flags.BoolVar(&f.grid, "grid", false, "verify every combination of EOT and EFF")
@@ -75,6 +77,7 @@ func (f *sweepFlags) validate(c *cobra.Command) error {
 		return usageError("--json and --format %s are mutually exclusive", f.format)
 	}
 	f.sources.json = f.sources.json || f.format == "json"
+	f.crashesGiven = c.Flags().Changed("crashes")
 	if f.maxEOT < 1 || f.maxEOT > dedalus.LargestEOT {
 		return usageError("--max-eot %d: must be between 1 and %d", f.maxEOT, dedalus.LargestEOT)
 	}
@@ -94,16 +97,26 @@ func (f *sweepFlags) validate(c *cobra.Command) error {
 	return cmp.Or(f.picture.Validate(), f.page.validate())
 }
 
-// largest returns the options of the largest cell.
-func (f *sweepFlags) largest() molly.Options {
-	return molly.Options{
-		EOT: &f.maxEOT, EFF: &f.maxEOT, Crashes: &f.crashes.To, Nodes: f.nodes.List,
+// beginSweep loads a spec, with the options of its largest cell. By default, that has the crashes of the directive too.
+func (t *tool) beginSweep(f *sweepFlags, s sources, files []string) (*session, error) {
+	program, err := t.load(s, files)
+	if err != nil {
+		return nil, err
+	}
+	crashes := f.crashes.To
+	if directed := program.Settings().Crashes; directed != nil && !f.crashesGiven {
+		crashes = max(crashes, *directed)
+	}
+	largest := molly.Options{
+		EOT: &f.maxEOT, EFF: &f.maxEOT, Crashes: &crashes, Nodes: f.nodes.List,
 		Outcomes: f.options.Outcomes, Solver: f.options.Solver, MaxFacts: f.options.MaxFacts,
-	}.With(f.wider.Settings())
+	}
+	return t.newSession(program, largest.With(f.wider.Settings()), modestly)
 }
 
-func (f *sweepFlags) plan() sweep.Plan {
-	o := sweep.Options{MaxEOT: f.maxEOT, MinCrashes: f.crashes.From, MaxCrashes: f.crashes.To}
+// plan returns the sweep up to some number of crashes.
+func (f *sweepFlags) plan(crashes int) sweep.Plan {
+	o := sweep.Options{MaxEOT: f.maxEOT, MinCrashes: f.crashes.From, MaxCrashes: crashes}
 	return sweep.Plan{Options: o, Grid: f.grid}
 }
 
@@ -114,11 +127,11 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	if f.each {
 		return t.sweepEach(c.Context(), f, files)
 	}
-	e, err := t.begin(f.sources, f.largest(), files)
+	e, err := t.beginSweep(f, f.sources, files)
 	if err != nil {
 		return err
 	}
-	plan := f.plan()
+	plan := f.plan(e.Spec.Crashes)
 	if plan.Variants, err = sweep.Variants(e.Datalog(), f.sweptInputs()); err != nil {
 		return err
 	}

@@ -23,13 +23,13 @@ func (t *tool) sweepEach(ctx context.Context, f *sweepFlags, files []string) err
 	if err != nil {
 		return err
 	}
-	plan := f.plan()
 	var specs []text.SweptSpec
 	var unchecked error
 	var all sweep.Result
 	document := wire.SweepTable{Schema: wire.Schema}
 	for i, e := range sessions {
 		e.Show(e.warnings)
+		plan := f.plan(e.Spec.Crashes)
 		line := terminal.NewProgress(e.Stderr, 0)
 		result, err := e.SweepAll(ctx, plan, func(event sweep.Event) {
 			if event.Kind == sweep.CellLooked {
@@ -48,13 +48,14 @@ func (t *tool) sweepEach(ctx context.Context, f *sweepFlags, files []string) err
 			unchecked = inFile(files[i], why)
 		}
 	}
+	common := f.plan(f.crashes.To).Options
 	switch {
 	case f.sources.json:
 		err = wire.Encode(&t.Out, document)
 	case f.format == "latex":
-		err = t.PrintLaTeX(func(w io.Writer) error { return text.SweepTableLaTeX(w, specs, plan.Options) })
+		err = t.PrintLaTeX(func(w io.Writer) error { return text.SweepTableLaTeX(w, specs, common) })
 	default:
-		err = text.SweepTable(&t.Out, t.style, specs, plan.Options)
+		err = text.SweepTable(&t.Out, t.style, specs, common)
 	}
 	return cmp.Or(err, ended(sweepCode(&all)), unchecked)
 }
@@ -77,7 +78,7 @@ func (t *tool) loadEach(f *sweepFlags, files []string) ([]*session, error) {
 		own := f.sources
 		own.define = defines[i]
 		var err error
-		if sessions[i], err = t.begin(own, f.largest(), []string{file}); err != nil {
+		if sessions[i], err = t.beginSweep(f, own, []string{file}); err != nil {
 			return nil, inFile(file, err)
 		}
 	}

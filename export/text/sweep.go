@@ -170,7 +170,7 @@ func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path, checked boo
 
 // tooShort explains an inconclusive path.
 func tooShort(path *sweep.Path) string {
-	if spec, found := withEarlierCrashes(path); found {
+	if spec, found := withEarlierCrashes(path); found && path.TooShort == "" {
 		return fmt.Sprintf("try --max-eot %d --crash-until %d", spec.EOT, spec.CrashUntil)
 	}
 	return "the runs are too short (raise --max-eot)"
@@ -200,6 +200,9 @@ func longerRuns(path *sweep.Path, maxEOT int) (findings []string) {
 		findings = append(findings, fmt.Sprintf(
 			"a violation persists up to EOT %d, but no scenario violates the invariant under %s",
 			maxEOT, paperSpec(resolved[0])))
+	}
+	if path.TooShort != "" {
+		findings = append(findings, path.TooShort)
 	}
 	if path.Lasting != nil {
 		findings = append(findings, "the run that never recovers has the bounds "+pathSpec(*path.Lasting))

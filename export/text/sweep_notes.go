@@ -157,7 +157,7 @@ func (r resultSet) legend(maxEOT int) (paragraphs []string) {
 		sweep.NoGoodRun: fmt.Sprintf(
 			"every EOT up to %d is vacuous or violates the invariant without faults", maxEOT),
 		sweep.Inconclusive: fmt.Sprintf(
-			"runs of %d rounds leave too little time to recover, or there is no invariant to check", maxEOT),
+			"runs of %d rounds are too short for a verdict, or there is no invariant to check", maxEOT),
 		sweep.Overflows: "a run has an error in the program, such as an integer overflow",
 		sweep.Stopped:   "a limit or an interrupt has ended the sweep",
 	}

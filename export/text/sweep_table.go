@@ -74,10 +74,14 @@ func newSweepTable(specs []SweptSpec, o sweep.Options) sweepTable {
 	var results resultSet
 	var passes []namedPass
 	var notes scope.Scope
+	crashes := crashRange(o)
 	for _, spec := range specs {
 		s, path := spec.Subject, spec.Result.Worst()
 		if path == nil {
 			path = &sweep.Path{Ending: sweep.Stopped, Err: spec.Result.Stopped}
+		}
+		if s.Spec.Crashes > o.MaxCrashes {
+			crashes = crashRange(o) + ", or as many as its directive has"
 		}
 		name, bounds, scenarios := sweptName(s), "none", ""
 		if c := path.Reported(); c != nil && (s.isChecked() || c.Answer != sweep.Holds) {
@@ -98,7 +102,7 @@ func newSweepTable(specs []SweptSpec, o sweep.Options) sweepTable {
 	}
 	t.conditions = append(mergeConditions(passes, len(specs)), notes.Rows(scope.Note)...)
 	t.legend = append(results.legend(o.MaxEOT),
-		"Each spec was swept with EOT up to "+strconv.Itoa(o.MaxEOT)+" and "+crashRange(o)+
+		"Each spec was swept with EOT up to "+strconv.Itoa(o.MaxEOT)+" and "+crashes+
 			". The bounds are the first broken ones, or else the last certified ones. Scenarios counts the "+
 			"admissible combinations of faults and inputs under them.",
 		boundsLegend)

@@ -73,6 +73,8 @@ type Path struct {
 	Lasting *sweep.Entry `json:"lasting,omitempty"`
 	// the first violation that persists up to max_eot, and whose longer runs have reached a limit
 	Unresolved *sweep.Entry `json:"unresolved,omitempty"`
+	// why the last certified bounds are no pass, such as a timer that cannot expire within them
+	TooShort string `json:"too_short,omitempty"`
 }
 
 // NewSweep returns the result of a sweep of the files of a program. The caller sets Define, Outcomes
@@ -130,7 +132,7 @@ func newPath(p *sweep.Path) Path {
 	path := Path{
 		Crashes: p.Crashes, Ending: p.Ending, Minimal: entry(p.Minimal), Largest: entry(p.Largest),
 		Transient: entries(p.Transient), Cells: entries(p.Cells),
-		Lasting: entry(p.Lasting), Unresolved: entry(p.Unresolved),
+		Lasting: entry(p.Lasting), Unresolved: entry(p.Unresolved), TooShort: p.TooShort,
 	}
 	for _, spec := range p.ResolvedUnder {
 		path.ResolvedUnder = append(path.ResolvedUnder, spec.Bounds())

@@ -137,9 +137,8 @@ func vacuityOf(p Problem, proof *prove.Result) reason {
 
 // shortcoming returns why the largest certified bounds are no pass, or the zero reason.
 func shortcoming(p Problem, e evidence) reason {
-	v, timers := e.largest(), p.Program.Timers()
-	slow := slices.IndexFunc(timers, func(t datalog.Timer) bool { return t.After >= v.Spec.EOT })
-	milestone := clock.LastMilestone(p.Program)
+	v := e.largest()
+	unreached := clock.Unreached(p.Program, v.Spec.EOT)
 	switch {
 	case e.interrupted != nil:
 		return because("the search ended early: %s", DescribeLimit(e.interrupted))
@@ -149,25 +148,14 @@ func shortcoming(p Problem, e evidence) reason {
 		return because("with this EFF, transient applies only to the tuples of time 1; leave out eff")
 	case !exercises(v) && !v.ClaimsFail():
 		return reason{Vacuous, "an invariant is vacuous under the largest bounds that were checked"}
-	case slow >= 0 && p.OpenEOT:
-		return because("the largest bounds that were checked end before a timer can expire (%s)",
-			timers[slow].Pos.Short())
-	case milestone.Time > v.Spec.EOT && p.OpenEOT:
-		return endsBefore(milestone)
+	case unreached != "" && p.OpenEOT:
+		return because("the largest bounds that were checked end before %s", unreached)
 	case p.excludesFaults(v.Spec):
 		return because("the largest bounds that were checked are too small for some kind of fault")
 	case e.onlyTooShort():
 		return reason{TooShort, "a sometimes claim was not reached within the certified bounds, only beyond them"}
 	}
 	return reason{}
-}
-
-func endsBefore(m clock.Milestone) reason {
-	why := "which the spec names"
-	if m.Compared {
-		why = "when a condition on the clock can first change"
-	}
-	return because("the largest bounds that were checked end before time %d, %s (%s)", m.Time, why, m.Pos.Short())
 }
 
 // excludesFaults reports whether larger open bounds would admit another kind of fault.

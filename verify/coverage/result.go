@@ -114,6 +114,9 @@ func (r *Result) Inconclusive() string {
 	}
 	vacuous := r.Verdict.PropertiesWith(verify.StatusVacuous)
 	switch {
+	case r.failsLater():
+		return fmt.Sprintf("the spec itself fails with more rounds; verify it with --eot %d --eff %d",
+			r.Larger.Spec.EOT, r.Larger.Spec.EFF)
 	case len(names) > 0:
 		return fmt.Sprintf("no mutant violates %s under %v", quoted(names), r.Verdict.Spec)
 	case len(vacuous) > 0:
@@ -128,9 +131,11 @@ func (r *Result) Inconclusive() string {
 
 // BoundsTooSmall reports whether larger bounds reveal a violation by the original or by a mutant.
 func (r *Result) BoundsTooSmall() bool {
-	return (r.Larger != nil && r.Larger.Kind == verify.Counterexample) ||
-		slices.ContainsFunc(r.Mutants, func(m *Mutant) bool { return m.Status == ViolatesLater })
+	return r.failsLater() || slices.ContainsFunc(r.Mutants, func(m *Mutant) bool { return m.Status == ViolatesLater })
 }
+
+// failsLater reports whether the original has a counterexample at the larger bounds.
+func (r *Result) failsLater() bool { return r.Larger != nil && r.Larger.Kind == verify.Counterexample }
 
 // Clauses groups the mutants by clause.
 func (r *Result) Clauses() (groups [][]*Mutant) {
