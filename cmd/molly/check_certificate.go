@@ -130,11 +130,10 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	if unbounded != nil && scope.Omitted(program.Datalog(), unbounded) != nil {
 		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
 	}
-	switch {
-	case unbounded != nil && k.sources.json:
-		return wire.Encode(&t.Out, wire.ValidProof(program.Datalog(), unbounded).Within(k.scope))
-	case unbounded != nil:
-		return text.CheckedProof(&t.Out, t.style, program.Name(), program.Datalog(), unbounded)
+	if unbounded != nil {
+		return t.accept(k, k.outdated("prove", false), wire.ValidProof(program.Datalog(), unbounded), func() error {
+			return text.CheckedProof(&t.Out, t.style, program.Name(), program.Datalog(), unbounded)
+		})
 	}
 	if k.scope.LegacyQueues {
 		program.Program = cmp.Or(program.LegacyQueues(ctx), program.Program)
@@ -159,14 +158,45 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 			return err
 		}
 	}
-	if !k.sources.json {
+	var out wire.CheckCertificate
+	if k.sources.json {
+		out, err = wire.ValidCertificate(program.Datalog(), c, wire.NewWritten(cnf.Name, cnf.Bytes), wire.NewWritten(lrat.Name, lrat.Bytes))
+		if err != nil {
+			return err
+		}
+	}
+	return t.accept(k, k.outdated("verify", c.Verdict == certify.Counterexample), out, func() error {
 		return text.CheckedFor(&t.Out, t.style, program.Name(), program.Datalog(), c, cnf, lrat)
+	})
+}
+
+// outdated returns why a valid certificate of some command does not apply to the spec as it is today, or "".
+func (k *certificateCheck) outdated(command string, refutes bool) string {
+	limits := k.scope
+	if refutes {
+		limits.FirstEdition = false // further invariants do not undo a violation
 	}
-	out, err := wire.ValidCertificate(program.Datalog(), c, wire.NewWritten(cnf.Name, cnf.Bytes), wire.NewWritten(lrat.Name, lrat.Bytes))
-	if err != nil {
-		return err
+	if limits == (certify.Scope{}) {
+		return ""
 	}
-	return wire.Encode(&t.Out, out.Within(k.scope))
+	return fmt.Sprintf("the certificate is valid only under the semantics of an earlier release; "+
+		"%s the spec again, with molly %[1]s --certificate", command)
+}
+
+// accept ends the command for a valid certificate, which is inconclusive if it is outdated.
+func (t *tool) accept(k *certificateCheck, outdated string, out wire.CheckCertificate, printText func() error) error {
+	code := exitOK
+	if outdated != "" {
+		code = exitInconclusive
+	}
+	if k.sources.json {
+		out.Inconclusive = outdated
+		return cmp.Or(wire.Encode(&t.Out, out.Within(k.scope)), ended(code))
+	}
+	if outdated != "" {
+		fmt.Fprintf(&t.Out, "%s: %s\n\nUnder those semantics:\n", t.style.Paint(text.Doubt, "inconclusive"), outdated)
+	}
+	return cmp.Or(printText(), ended(code))
 }
 
 // reject ends the command for an invalid certificate.

@@ -13,6 +13,7 @@ import (
 	"molly/internal/front/bysize"
 	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/roles"
 	"molly/verify/certify"
 )
@@ -22,6 +23,9 @@ func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *mol
 	all, err := bysize.ParseCertificate(file)
 	if err != nil {
 		return usageError("%s cannot be read as a certificate: %v", quote(name), err)
+	}
+	if why := all.MissesRequest(program); why != "" {
+		return t.reject(k, why)
 	}
 	out := wire.CheckSizes{Schema: wire.Schema, Valid: true, Role: all.Role}
 	sizes, programs := roles.Sizes{Role: all.Role}, []*molly.Program{}
@@ -55,7 +59,12 @@ func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *mol
 	if k.sources.json {
 		return wire.Encode(&t.Out, out)
 	}
-	fmt.Fprintf(&t.Out, "%s: the certificate has a proof for %s\n", t.style.Paint(text.Good, "valid"), sizes.Describe())
+	var claims []*claim.Claim
+	for i, proof := range all.Proofs {
+		claims = append(claims, scope.ClaimOf(scope.Certified(programs[i].Datalog(), proof), proof))
+	}
+	sentence := bysize.WithConditions("the certificate has a proof for "+sizes.Describe(), claims)
+	fmt.Fprintf(&t.Out, "%s: %s\n", t.style.Paint(text.Good, "valid"), sentence)
 	for i, proof := range all.Proofs {
 		fmt.Fprintf(&t.Out, "\nWith %s:\n", roles.Sizes{Role: all.Role, Counts: sizes.Counts[i : i+1]}.Describe())
 		err = cmp.Or(err, text.CheckedProof(&t.Out, t.style, program.Name(), programs[i].Datalog(), proof))

@@ -203,14 +203,14 @@ func (r *sizesRun) printText(ctx context.Context, program *molly.Program) error 
 	}
 	r.Show(warnings)
 	r.writeTable(&r.Out)
-	if i := r.table.Weakest(); i < len(r.results) {
+	if i := r.table.Weakest(); i < len(r.results) && !r.table.Rows[i].Idle {
 		fmt.Fprintf(&r.Out, "\nWith %s:\n", r.table.Describe(i))
 		if err := r.results[i].print(ctx); err != nil {
 			return err
 		}
 	}
 	if c := r.certificate; c.file != "" {
-		subject := text.Subject{Files: program.Files, Include: program.Include, Define: program.Define}
+		subject := text.Subject{Files: program.Files, Include: program.Include, Define: r.table.CheckDefinitions(program)}
 		if err := text.Certificate(&r.Out, r.style, subject, text.File{Name: c.file, Bytes: c.bytes}, c.err); err != nil {
 			return err
 		}
@@ -225,6 +225,9 @@ func (r *sizesRun) printJSON(ctx context.Context) error {
 	out := r.table.Document()
 	out.Certificate = r.certificate.json()
 	for i, result := range r.results {
+		if r.table.Rows[i].Idle {
+			continue
+		}
 		if err := result.document(ctx, &out.Sizes[i]); err != nil {
 			return err
 		}

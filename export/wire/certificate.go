@@ -13,6 +13,7 @@ type CheckCertificate struct {
 	Schema          int             `json:"schema"`
 	Valid           bool            `json:"valid"`                       // whether the certificate proves its verdict
 	Reason          string          `json:"reason,omitempty"`            // why it is invalid
+	Inconclusive    string          `json:"inconclusive,omitempty"`      // why a valid certificate does not count today, and how to replace it
 	Verdict         verify.Kind     `json:"verdict,omitempty"`           // the proven verdict
 	Spec            *Spec           `json:"spec,omitempty"`              // the failure model covered
 	Outcomes        string          `json:"outcomes,omitempty"`          // required outcomes: all or failure-free

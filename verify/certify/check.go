@@ -62,7 +62,7 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 	scope.FirstEdition = issued != program
 	program = issued
 	// The evidence applies only to the source and constants that it was issued for.
-	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program)); err != nil {
+	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program), CheckRoles(program, c.Nodes)); err != nil {
 		return scope, err
 	}
 	if program, scope.LegacyQueues, err = WithQueuesOf(ctx, program, c.Inboxes); err != nil {
@@ -123,6 +123,20 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 		return scope, nil
 	}
 	return scope, cmp.Or(context.Cause(ctx), err)
+}
+
+// CheckRoles returns an *InvalidError if the nodes of a certificate lack a node of a role. That node would take no
+// step, so the evidence would be for a smaller system than the role states.
+func CheckRoles(p *dedalus.Program, nodes []string) error {
+	for _, r := range p.Roles() {
+		for _, node := range r.Nodes {
+			if !slices.Contains(nodes, node) {
+				return invalid("the role %s has the node %s, but the certificate covers only the nodes %s",
+					r.Name, failure.QuoteNode(node), failure.QuoteNodes(nodes))
+			}
+		}
+	}
+	return nil
 }
 
 func isInvalid(err error) bool {

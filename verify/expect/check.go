@@ -86,6 +86,9 @@ func (e Expectation) searchSource(ctx context.Context, p *dedalus.Program) (v *v
 	if v == nil {
 		return nil, found, difference, err
 	}
+	if why := e.idleNodes(ctx, found); why != "" {
+		return nil, Outcome{}, why, err
+	}
 	v.CheckSource(p)
 	if difference == "" && found.Verdict == Certified {
 		difference = v.Inconclusive()

@@ -48,6 +48,7 @@ type Expectation struct {
 	openEOT, openEFF bool               // see Open
 	constants        []dedalus.Constant // the overridden constants, sorted by name
 	variant          *dedalus.Program   // the program with Roles and constants, or nil if there are none
+	resizedRole      *dedalus.Role      // the role of sizes=, with its nodes before the change, or nil
 	smaller          *sharedProof       // of the previous size under sizes=, or nil
 	allRounds        bool               // search past an early violation; see Baseline.Upgrade
 	effort           int                // see File.Effort

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"molly/dedalus"
+	"molly/internal/spec/idle"
 	"molly/internal/spec/roles"
 	"molly/verify/prove"
 )
@@ -67,11 +68,25 @@ func (e Expectation) resized(ctx context.Context, p *dedalus.Program, name strin
 		return slices.ContainsFunc(instance.Resized, func(other dedalus.Role) bool { return other.Name == r.Name })
 	}
 	e.Roles = append(slices.DeleteFunc(slices.Clone(e.Roles), isResized), instance.Resized...)
+	e.resizedRole = &role
 	e.variant, e.Nodes, e.Spec = instance.Source, instance.Nodes, instance.Spec
 	e.Spec.Inputs = nil // they were listed for other nodes
 	e.given.Nodes = e.Nodes
 	e.given.Crashable, e.given.Pausable, e.given.Lossy = new(e.Spec.Crashable), new(e.Spec.Pausable), new(e.Spec.Lossy)
 	return e, nil
+}
+
+// idleNodes returns the mismatch for a pass at a size whose new nodes take no part, or "".
+func (e Expectation) idleNodes(ctx context.Context, found Outcome) string {
+	if e.resizedRole == nil || (found.Verdict != Proved && found.Verdict != Certified) {
+		return ""
+	}
+	instance := roles.Instance{Source: e.variant, Nodes: e.Nodes, Spec: e.Spec}
+	instance.Spec.Inputs = nil // they were listed for the bounds of the expectation
+	if why := idle.Nodes(ctx, *e.resizedRole, instance, 0); why != "" {
+		return "no verdict: " + why
+	}
+	return ""
 }
 
 // sharedProof is the proof of one size, whose lemmas seed the larger ones. Expectations can run in any order, in

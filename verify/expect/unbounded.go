@@ -157,6 +157,9 @@ func (e Expectation) Prove(ctx context.Context, p *dedalus.Program) (r *prove.Re
 func (e Expectation) proveSource(ctx context.Context, p *dedalus.Program) (r *prove.Result, found Outcome, difference string, err error) {
 	p = e.Program(p)
 	r, found, difference, err = e.prove(ctx, p.Datalog())
+	if why := e.idleNodes(ctx, found); why != "" {
+		return r, Outcome{}, why, err
+	}
 	if difference == "" && found.Verdict == Proved {
 		difference = r.Inconclusive(p, nil)
 	}

@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/internal/base/setting"
 	"molly/internal/spec/claim"
+	"molly/internal/spec/idle"
 	"molly/internal/spec/roles"
 	"molly/verify/prove"
 )
@@ -54,6 +55,8 @@ type Row struct {
 	Problem
 	Result
 	Remark string // that the added nodes take no part, or that a constant quorum is too small; or ""
+	// Idle means that the added nodes take no part. The pass of the search is then void, and must not be shown.
+	Idle bool
 }
 
 // Table has a row for each requested size, the smallest first.
@@ -116,15 +119,19 @@ func (t *Table) Check(ctx context.Context, search, again Search, finished func()
 			return err
 		}
 		row.Result = result
+		if result.Verdict == Proved || result.Verdict == Certified {
+			row.Remark = idle.Nodes(ctx, t.Role, row.instance, row.Options.MaxFacts)
+		}
+		if row.Remark != "" {
+			row.Result, row.Idle = Result{Verdict: Inconclusive}, true
+		}
 		finished()
 		switch row.Verdict {
 		case Counterexample:
 			row.Remark = t.constantQuorum(ctx, row.Problem, again)
 			return nil
 		case Proved:
-			smaller, row.Remark = row.Proof, t.idleNodes(ctx, row.Problem)
-		case Certified:
-			row.Remark = t.idleNodes(ctx, row.Problem)
+			smaller = row.Proof
 		case Inconclusive:
 			if row.Weak {
 				row.Remark = "no violation, but an invariant is vacuous or there is none"

@@ -70,8 +70,8 @@ func ParseCertificate(file []byte) (*Certificates, error) {
 	return c, nil
 }
 
-// ProgramOf returns the program for which a proof was issued, and its size. Only the role of the file, and those with
-// the same nodes, differ from the given program. The error is a *certify.InvalidError.
+// ProgramOf returns the program for which a proof was issued, and its size. Only the role of the file, and those that
+// contain it, differ from the given program. The error is a *certify.InvalidError.
 func (c *Certificates) ProgramOf(
 	ctx context.Context, p *molly.Program, proof *prove.Certificate,
 ) (_ *molly.Program, size int, _ error) {
@@ -79,20 +79,57 @@ func (c *Certificates) ProgramOf(
 	if err != nil {
 		return nil, 0, &certify.InvalidError{Text: err.Error()}
 	}
-	var resized []dedalus.Role
-	for _, constant := range proof.Constants {
-		text, isRole := strings.CutPrefix(constant, dedalus.RolePrefix)
-		stored, err := dedalus.ParseRole(text)
-		isTwin := func(r dedalus.Role) bool { return r.Name == stored.Name }
-		if isRole && err == nil && slices.ContainsFunc(roles.Twins(p.Program, role), isTwin) {
-			resized = append(resized, stored)
-		}
+	nodes := c.nodesOf(proof)
+	if nodes == nil {
+		return nil, 0, &certify.InvalidError{Text: "it lists no nodes for the role " + c.Role}
 	}
 	other := *p
-	other.Program, _ = p.WithRoles(ctx, resized...)
+	other.Program, _ = p.WithRoles(ctx, roles.Replace(p.Program, role, nodes)...)
 	if other.Program == nil {
 		return nil, 0, cmp.Or[error](context.Cause(ctx), &certify.InvalidError{Text: "its roles do not fit the spec"})
 	}
-	role, _ = roles.Named(other.Program, c.Role)
-	return &other, len(role.Nodes), nil
+	return &other, len(nodes), nil
+}
+
+// nodesOf returns the nodes that a proof has in the role of the file.
+func (c *Certificates) nodesOf(proof *prove.Certificate) []string {
+	return definedNodes(proof.Constants, c.Role)
+}
+
+// MissesRequest returns why no proof is for the nodes that the user has listed for the role, or "".
+func (c *Certificates) MissesRequest(p *molly.Program) string {
+	requested := definedNodes(p.Define, c.Role)
+	if requested == nil {
+		return ""
+	}
+	var proved []string
+	for _, proof := range c.Proofs {
+		nodes := c.nodesOf(proof)
+		if slices.Equal(slices.Sorted(slices.Values(nodes)), slices.Sorted(slices.Values(requested))) {
+			return ""
+		}
+		proved = append(proved, roles.List(nodes))
+	}
+	return fmt.Sprintf("the certificate has proofs for the role %s with %s, but %s was requested",
+		c.Role, strings.Join(proved, " and with "), roles.List(requested))
+}
+
+// CheckDefinitions returns the definitions with which check-certificate accepts the file of a table of p. The user's
+// nodes for the role need not be among the sizes.
+func (t *Table) CheckDefinitions(p *molly.Program) []string {
+	if definedNodes(p.Define, t.Role.Name) == nil {
+		return p.Define
+	}
+	return t.Rows[len(t.Rows)-1].Program.Define
+}
+
+// definedNodes returns the nodes of a role in a list of constants and roles, or nil.
+func definedNodes(definitions []string, role string) (nodes []string) {
+	for _, definition := range definitions {
+		text, isRole := strings.CutPrefix(definition, dedalus.RolePrefix)
+		if r, err := dedalus.ParseRole(text); isRole && err == nil && r.Name == role {
+			nodes = r.Nodes
+		}
+	}
+	return nodes
 }

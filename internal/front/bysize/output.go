@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"molly/export/wire"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/roles"
 )
 
@@ -30,22 +31,31 @@ func (t *Table) Sentence() string {
 		open := slices.DeleteFunc(slices.Clone(t.Rows), func(r Row) bool { return r.Verdict == Proved || r.Verdict == Certified })
 		return fmt.Sprintf("no violation was found in %s, but there is no pass for %s", t.Name, t.describe(open))
 	}
-	var conditions []string
+	var claims []*claim.Claim
 	for _, row := range t.Rows {
-		for _, condition := range slices.Concat(row.Claim.Limits(), row.Claim.Conditions()) {
-			if !slices.Contains(conditions, condition) {
-				conditions = append(conditions, condition)
-			}
-		}
+		claims = append(claims, row.Claim)
 	}
 	text := fmt.Sprintf("%s has a proof for %s", t.Name, t.describe(t.Rows))
 	if t.Verdict() == Certified {
 		text = fmt.Sprintf("%s passes for %s, but not for all run lengths", t.Name, t.describe(t.Rows))
 	}
-	if conditions != nil {
-		text += " (" + strings.Join(conditions, ", ") + ")"
+	return WithConditions(text, claims)
+}
+
+// WithConditions appends the limits and conditions of every claim to a sentence about all of them.
+func WithConditions(sentence string, claims []*claim.Claim) string {
+	var conditions []string
+	for _, c := range claims {
+		for _, condition := range slices.Concat(c.Limits(), c.Conditions()) {
+			if !slices.Contains(conditions, condition) {
+				conditions = append(conditions, condition)
+			}
+		}
 	}
-	return text
+	if conditions == nil {
+		return sentence
+	}
+	return sentence + " (" + strings.Join(conditions, ", ") + ")"
 }
 
 // result is the text of a row.

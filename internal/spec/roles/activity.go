@@ -1,6 +1,8 @@
 package roles
 
 import (
+	"slices"
+
 	"molly/datalog"
 	"molly/eval"
 )
@@ -32,6 +34,11 @@ func (a Activities) Add(runs *eval.Lineage) {
 			a[runs.Sender(id).Text()] = sendsMessages
 		}
 	}
+}
+
+// AllSend reports whether each of some nodes sends a message. No further run can make them idle then.
+func (a Activities) AllSend(nodes []string) bool {
+	return !slices.ContainsFunc(nodes, func(node string) bool { return a[node] != sendsMessages })
 }
 
 // Idle returns why some added nodes do not test a spec, or "". That is so if one of them is inactive, or less active

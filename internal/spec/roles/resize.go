@@ -32,31 +32,42 @@ func Largest(source *dedalus.Program) (largest *dedalus.Role) {
 	if largest == nil {
 		return nil
 	}
-	return &Twins(source, *largest)[0]
+	return &Containing(source, *largest)[0]
 }
 
-// Twins lists the roles that have the same nodes as one, including itself.
-func Twins(source *dedalus.Program, role dedalus.Role) []dedalus.Role {
-	nodes := slices.Sorted(slices.Values(role.Nodes))
+// Containing lists the roles that have all nodes of one, including itself.
+func Containing(source *dedalus.Program, role dedalus.Role) []dedalus.Role {
 	return slices.DeleteFunc(slices.Clone(source.Roles()), func(r dedalus.Role) bool {
 		isNamedLikeItsNode := r.Name == r.Nodes[0] && r.Name != role.Name
-		return isNamedLikeItsNode || !slices.Equal(nodes, slices.Sorted(slices.Values(r.Nodes)))
+		return isNamedLikeItsNode || len(without(role.Nodes, r.Nodes)) > 0
 	})
 }
 
-// Resize returns the instance in which a role has some number of nodes, as do all other roles with the same nodes.
-// It adds new nodes, or removes the last ones. After an error, the result lacks only its source.
+// Replace returns the roles that change if one gets other nodes. Each role that has all its old nodes gets the new
+// ones too, because they would otherwise be no peers of the old ones.
+func Replace(source *dedalus.Program, role dedalus.Role, nodes []string) (changed []dedalus.Role) {
+	removed, added := without(role.Nodes, nodes), without(nodes, role.Nodes)
+	for _, r := range Containing(source, role) {
+		updated := append(without(r.Nodes, removed), added...)
+		if r.Name == role.Name {
+			updated = nodes // in their own order
+		}
+		changed = append(changed, dedalus.Role{Name: r.Name, Nodes: updated})
+	}
+	return changed
+}
+
+func without(nodes, removed []string) []string {
+	return slices.DeleteFunc(slices.Clone(nodes), func(node string) bool { return slices.Contains(removed, node) })
+}
+
+// Resize returns the instance in which a role has some number of nodes. It adds new nodes, or removes the last ones,
+// as in [Replace]. After an error, the result lacks only its source.
 func (in Instance) Resize(ctx context.Context, role dedalus.Role, size int) (resized Instance, _ error) {
 	removed := role.Nodes[min(size, len(role.Nodes)):]
 	added := in.NewNames(role.Nodes[len(role.Nodes)-1], size-len(role.Nodes))
-	update := func(nodes []string) []string {
-		isRemoved := func(node string) bool { return slices.Contains(removed, node) }
-		return append(slices.DeleteFunc(slices.Clone(nodes), isRemoved), added...)
-	}
-	for _, r := range Twins(in.Source, role) {
-		resized.Resized = append(resized.Resized, dedalus.Role{Name: r.Name, Nodes: update(r.Nodes)})
-	}
-	resized.Nodes = update(in.Nodes)
+	resized.Resized = Replace(in.Source, role, append(without(role.Nodes, removed), added...))
+	resized.Nodes = append(without(in.Nodes, removed), added...)
 	resized.Spec = extendRestrictions(in.Spec, resized.Nodes, role.Nodes, added)
 	if err := in.remove(&resized, removed); err != nil {
 		return resized, err

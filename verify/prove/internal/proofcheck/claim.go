@@ -23,6 +23,9 @@ func (c *Proof) CheckClaim(p *dedalus.Program) error {
 	if constants, _ := certify.Constants(p); !slices.Equal(constants, c.Constants) {
 		return c.otherConstants(constants)
 	}
+	if wrong, is := errors.AsType[*certify.InvalidError](certify.CheckRoles(p, c.Nodes)); is {
+		return errors.New(wrong.Text)
+	}
 	if !slices.Equal(InvariantNames(p), c.Properties) {
 		return fmt.Errorf("the certificate covers the invariants %q, not %q", c.Properties, InvariantNames(p))
 	}
