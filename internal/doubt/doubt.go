@@ -78,6 +78,28 @@ func CheckProof(ctx context.Context, source *dedalus.Program, r *prove.Result) (
 	return source.Unignored(warnings)
 }
 
+// BeforeSweep returns the warnings that need searches, for a command that states passes under many bounds as it
+// finds them. As for a proof, it searches short runs.
+func BeforeSweep(ctx context.Context, source *dedalus.Program, o verify.Options) []verify.Warning {
+	c := &passChecks{runs: shortRuns(ctx, source, o, nil), written: source, source: source.Datalog()}
+	c.program = forRuns(ctx, c.runs)
+	return append(c.misdirected(ctx, decide.WarningsWork(nil, 0)/samplingPart), c.run(ctx)...)
+}
+
+// AfterSweep returns the vacuous invariants under the largest bounds that a sweep has certified. Its searches show
+// only that some invariant is exercised.
+func AfterSweep(ctx context.Context, source *dedalus.Program, o verify.Options) (verify.Doubts, error) {
+	if len(source.Datalog().Invariants()) < 2 {
+		return nil, nil
+	}
+	o.Spec.Inputs, o.Properties = nil, true
+	v, err := decide.Verify(ctx, decide.Given(source.Datalog(), o))
+	if err != nil {
+		return nil, err
+	}
+	return vacuityOfVerdict(source, v), nil
+}
+
 func doubts(source *dedalus.Program, static dedalus.Diagnostics, evaluated []verify.Warning) verify.Doubts {
 	for _, w := range evaluated {
 		static = append(static, w.Diagnostic(source))
@@ -115,7 +137,7 @@ func forRuns(ctx context.Context, runs decide.Problem) *datalog.Program {
 }
 
 // shortRuns returns the bounded problem in which the warnings about a proof are sought. It has the bounds of the
-// directive, or else short runs that leave time to recover.
+// directive, or else short runs that leave time to recover. The proof may be nil.
 func shortRuns(ctx context.Context, source *dedalus.Program, o verify.Options, proof *prove.Result) decide.Problem {
 	o.Spec = proofBounds(ctx, source, o, proof)
 	o.Spec.Inputs = nil
@@ -130,7 +152,7 @@ func proofBounds(ctx context.Context, source *dedalus.Program, o verify.Options,
 	}
 	spec.EFF = decide.ShortHorizon(ctx, decide.Problem{Program: source.Datalog(), Options: o})
 	spec.EOT = 2 * spec.EFF
-	if proof.Verdict == prove.Proved && proof.Recovery != prove.UnknownRecovery {
+	if proof != nil && proof.Verdict == prove.Proved && proof.Recovery != prove.UnknownRecovery {
 		spec.EOT = spec.EFF + proof.Recovery + 1
 	}
 	return spec

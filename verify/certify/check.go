@@ -74,7 +74,7 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 // checkAnyMeaning checks a certificate, and retries a rejected one under the earlier meanings of faults and declarations.
 func (c *Certificate) checkAnyMeaning(ctx context.Context, program *dedalus.Program, lrat io.Writer) (scope Scope, err error) {
 	// The evidence applies only to the source and constants that it was issued for.
-	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program)); err != nil {
+	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program), CheckRoles(program, c.Nodes)); err != nil {
 		return scope, err
 	}
 	if program, scope.LegacyQueues, err = WithQueuesOf(ctx, program, c.Inboxes); err != nil {
@@ -135,6 +135,20 @@ func (c *Certificate) checkAnyMeaning(ctx context.Context, program *dedalus.Prog
 		return scope, nil
 	}
 	return scope, cmp.Or(context.Cause(ctx), err)
+}
+
+// CheckRoles returns an *InvalidError if the nodes of a certificate lack a node of a role. That node would take no
+// step, so the evidence would be for a smaller system than the role states.
+func CheckRoles(p *dedalus.Program, nodes []string) error {
+	for _, r := range p.Roles() {
+		for _, node := range r.Nodes {
+			if !slices.Contains(nodes, node) {
+				return invalid("the role %s has the node %s, but the certificate covers only the nodes %s",
+					r.Name, failure.QuoteNode(node), failure.QuoteNodes(nodes))
+			}
+		}
+	}
+	return nil
 }
 
 func isInvalid(err error) bool {

@@ -74,7 +74,11 @@ func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Prog
 func (e Expectation) searchSource(ctx context.Context, p *dedalus.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
 	p = e.Program(p)
 	e.source = p.WithGiven(e.given)
-	return e.search(ctx, p.Datalog())
+	v, found, difference, err = e.search(ctx, p.Datalog())
+	if why := e.idleNodes(ctx, found); why != "" {
+		return nil, Outcome{}, why, err
+	}
+	return v, found, difference, err
 }
 
 // search is like Check but also returns the verdict, if any.

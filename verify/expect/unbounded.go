@@ -164,6 +164,9 @@ func (e Expectation) proveSource(ctx context.Context, p *dedalus.Program) (r *pr
 	p = e.Program(p)
 	e.source = p.WithGiven(e.given)
 	r, found, difference, err = e.prove(ctx, p.Datalog())
+	if why := e.idleNodes(ctx, found); why != "" {
+		return r, Outcome{}, why, err
+	}
 	if err == nil && e.needsSettle(ctx, p, r) {
 		difference += "; it is proved if crashes stop too, as verify assumes: add settle=yes"
 	}

@@ -1,0 +1,36 @@
+package main
+
+import (
+	"context"
+
+	"molly/export/text"
+	"molly/internal/doubt"
+	"molly/sweep"
+	"molly/verify"
+)
+
+// sweptSubject searches for the doubts about a spec, before a sweep prints its first pass.
+func (e *session) sweptSubject(ctx context.Context) text.Subject {
+	e.warn(doubt.BeforeSweep(ctx, e.Source().Program, e.problem()))
+	subject := e.Subject()
+	subject.Doubts = verify.DoubtsIn(e.Program.Program, e.warnings)
+	return subject
+}
+
+// addVacuity adds the vacuous invariants to the doubts of a sweep that would otherwise pass.
+func (e *session) addVacuity(ctx context.Context, subject *text.Subject, r *sweep.Result) (err error) {
+	// A variant shifts the facts, so it is another program.
+	if subject.Doubts != nil || sweepCode(r) != exitOK || len(r.Variants) != 1 || len(r.Variants[0].Variant) > 0 {
+		return nil
+	}
+	if passes := r.Variants[0].Passes(); passes != nil {
+		o := e.problem()
+		o.Spec = passes[len(passes)-1].Spec
+		subject.Doubts, err = doubt.AfterSweep(ctx, e.Source().Program, o)
+	}
+	return err
+}
+
+func (e *session) problem() verify.Options {
+	return verify.Options{Spec: e.Spec, Nodes: e.Nodes, Outcomes: e.Outcomes, Solver: e.Solver, MaxFacts: e.MaxFacts}
+}
