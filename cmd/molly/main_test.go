@@ -59,6 +59,7 @@ func TestScripts(t *testing.T) {
 	t.Cleanup(func() { judgeRecord(t, record) }) // the scripts run in parallel, and end after this function
 	testscript.Run(t, testscript.Params{
 		Files:               scripts(t),
+		ContinueOnError:     true, // one run then shows every failure
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,

@@ -149,6 +149,7 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 			e.Complain("warning: " + text.LegacyJournal)
 		}
 	}
+	subject := e.sweptSubject(c.Context())
 	e.Show(e.warnings)
 	e.warnings = nil // already printed
 	// emit prints and flushes part of the result, because a sweep is slow and partial results are
@@ -159,35 +160,38 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 			_ = e.Flush()     // a write error is reported on exit
 		}
 	}
-	emit(func(w io.Writer) error { return text.SweepTitle(w, e.Subject(), plan.Options) })
+	emit(func(w io.Writer) error { return text.SweepTitle(w, subject, plan.Options) })
 	result, err := e.SweepAll(c.Context(), plan, func(done sweep.Event) {
-		emit(func(w io.Writer) error { return text.Swept(w, e.style, e.Subject(), plan.Options, done) })
+		emit(func(w io.Writer) error { return text.Swept(w, e.style, subject, plan.Options, done) })
 	})
 	if err != nil {
+		return err
+	}
+	if err := e.addVacuity(c.Context(), &subject, result); err != nil {
 		return err
 	}
 	if err := f.reportAndDraw(c.Context(), *e, result.Witness()); err != nil {
 		return err
 	}
-	emit(func(w io.Writer) error { return text.SweepConditions(w, e.style, e.Subject(), result) })
+	emit(func(w io.Writer) error { return text.SweepConditions(w, e.style, subject, result) })
 	emit(func(w io.Writer) error { return text.SweepEnd(w, e.style, f.grid, result.Stopped, f.journal) })
 	if f.sources.json {
-		if err := wire.Encode(&e.Out, e.sweepJSON(plan.Options, result)); err != nil {
+		if err := wire.Encode(&e.Out, e.sweepJSON(plan.Options, result, subject.Doubts)); err != nil {
 			return err
 		}
 	}
 	if f.format == "latex" {
-		write := func(w io.Writer) error { return text.SweepLaTeX(w, e.Subject(), plan.Options, result) }
+		write := func(w io.Writer) error { return text.SweepLaTeX(w, subject, plan.Options, result) }
 		if err := e.PrintLaTeX(write); err != nil {
 			return err
 		}
 	}
-	return cmp.Or(ended(sweepCode(result)), e.passed(e.Subject().Doubts))
+	return cmp.Or(ended(sweepCode(result)), e.passed(subject.Doubts))
 }
 
-func (e *session) sweepJSON(o sweep.Options, r *sweep.Result) wire.Sweep {
+func (e *session) sweepJSON(o sweep.Options, r *sweep.Result, doubts verify.Doubts) wire.Sweep {
 	j := wire.NewSweep(e.Program.Files, e.Nodes, o, r)
-	j.Define, j.Unchecked = e.Program.Define, e.Subject().Doubts.Describe()
+	j.Define, j.Unchecked = e.Program.Define, doubts.Describe()
 	if j.Unchecked == "" && e.Datalog().OnlyClaims() {
 		j.Unchecked = verify.NoInvariant
 	}

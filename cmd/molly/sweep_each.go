@@ -28,6 +28,7 @@ func (t *tool) sweepEach(ctx context.Context, f *sweepFlags, files []string) err
 	var all sweep.Result
 	document := wire.SweepTable{Schema: wire.Schema}
 	for i, e := range sessions {
+		subject := e.sweptSubject(ctx)
 		e.Show(e.warnings)
 		plan := f.plan(e.Spec.Crashes)
 		line := terminal.NewProgress(e.Stderr, 0)
@@ -37,14 +38,17 @@ func (t *tool) sweepEach(ctx context.Context, f *sweepFlags, files []string) err
 			}
 		})
 		line.End()
+		if err == nil {
+			err = e.addVacuity(ctx, &subject, result)
+		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", files[i], err)
 		}
-		specs = append(specs, text.SweptSpec{Subject: e.Subject(), Result: result})
-		document.Rows = append(document.Rows, wire.NewSweepRow(e.sweepJSON(plan.Options, result), result))
+		specs = append(specs, text.SweptSpec{Subject: subject, Result: result})
+		document.Rows = append(document.Rows, wire.NewSweepRow(e.sweepJSON(plan.Options, result, subject.Doubts), result))
 		all.Variants = append(all.Variants, result.Variants...)
 		all.Stopped = cmp.Or(result.Stopped, all.Stopped)
-		if why := e.passed(e.Subject().Doubts); why != nil && unchecked == nil {
+		if why := e.passed(subject.Doubts); why != nil && unchecked == nil {
 			unchecked = inFile(files[i], why)
 		}
 	}
