@@ -121,7 +121,7 @@ var allCodes = []Code{
 	{"unbound", Error, "an unbound variable", Fatal},
 	{"undefined", Warning, "a relation that is used but not defined", Doubt},
 	{"unfinished", Warning, "a search for warnings that a limit has cut short", Unfinished},
-	{"unjudged", Warning, "a program without an invariant", Doubt},
+	{"unjudged", Warning, "a program without an invariant", Harmless}, // its default invariant is vacuous
 	{"unkept", Warning, "a stable relation that is never persisted", Doubt},
 	{"unreachable", Warning, "a rule that fires in no admissible execution", Doubt},
 	{"unread", Warning, "an unused relation or constant", Doubt},

@@ -1,6 +1,7 @@
 package dedalus_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -69,7 +70,8 @@ may go("a")@1..3; node("a")@1..; never(N) :- p(N, 9);
 			t.Errorf("%s: %v", src, found)
 			continue
 		}
-		if got := p.Findings().NoEffect(); (got == "") != (want == "") || !strings.Contains(got, want) {
+		isOther := func(d dedalus.Diagnostic) bool { return d.Code != "no-effect" && d.Code != "misspelled" }
+		if got := firstDoubt(slices.DeleteFunc(p.Findings(), isOther)); (got == "") != (want == "") || !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", src, got, want)
 		}
 	}

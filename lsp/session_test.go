@@ -220,7 +220,7 @@ func TestCancelling(t *testing.T) {
 	c.until("progress", func() bool { return len(c.progress) == 2 && strings.Contains(c.progress[1], `"end"`) })
 	// After an edit, the new verdict can arrive only if the old verification has stopped.
 	line := Range{Position{0, 0}, Position{1, 0}}
-	c.change("slow.ded", contentChange{&line, "// molly: eot=2 eff=0 crashes=0 nodes=a,b,c\n"})
+	c.change("slow.ded", contentChange{&line, "// molly: eot=2 eff=0 crashes=0 nodes=a,b,c\n// lint:file-ignore silent-node too short\n"})
 	for !strings.Contains(lenses[0].Command.Title, "under ⟨2,0,0⟩") {
 		c.mu.Lock()
 		seen := c.refreshed

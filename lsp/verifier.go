@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -315,7 +316,9 @@ func titleOf(v *molly.Verdict) string {
 	case v.Kind == verify.Counterexample:
 		return "✗ counterexample: " + expect.Written(v.Findings[0].Scenario)
 	case v.Doubts.Mistake() != nil:
-		return "inconclusive: " + v.Doubts.Mistake().Reason()
+		mistake := *v.Doubts.Mistake()
+		mistake.Pos.File = filepath.Base(mistake.Pos.File) // a lens has no room for a path
+		return "inconclusive: " + mistake.Reason()
 	case len(v.Trivial) > 0:
 		return "vacuous: " + v.Trivial[0].Reason.Text
 	case v.Kind == verify.Certified && v.Vacuous:

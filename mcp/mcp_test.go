@@ -285,7 +285,7 @@ func TestTimeoutReturnsPartialResult(t *testing.T) {
 		begin := time.Now()
 		text, document, wrong := call(t, s, "verify", map[string]any{"program": hard, "timeout": 0.2})
 		valid(t, "verify", document)
-		if wrong || !strings.Contains(text, "\nunknown: ") || !strings.Contains(string(document), `"reason":"timed out"`) {
+		if wrong || !strings.Contains(text, "\ninconclusive: ") || !strings.Contains(string(document), `"reason":"timed out"`) {
 			t.Errorf("verify with a timeout: got error %v, want the verdict unknown, timed out:\n%s\n%s", wrong, text, document)
 		}
 		if text, _, wrong = call(t, s, "run", map[string]any{"program": hard, "timeout": 0.2}); !wrong || !strings.Contains(text, "timed out before there was a result") {
@@ -373,7 +373,7 @@ ledger("bank", "o1")@1..;
 charge("bank", O)@async :- order(_N, O);
 never(B, O) :- charge(B, O), ledger(O, B);`
 	text, _, _ := call(t, session(t, bounded, nil), "verify", map[string]any{"program": swapped})
-	if !strings.Contains(text, "a warning may hide a violation") {
+	if !strings.Contains(text, "a warning can hide a violation") {
 		t.Error(text)
 	}
 }

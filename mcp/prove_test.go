@@ -45,7 +45,7 @@ func TestProveReturnsUnknownAtItsTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := sessionUnder(workclock.Context(t), t, bounded, nil)
 		text, document, wrong := call(t, s, "prove", map[string]any{"program": hard, "timeout": 0.2})
-		if wrong || !strings.Contains(text, "unknown: ") || !strings.Contains(string(document), `"reason":"timed out"`) {
+		if wrong || !strings.Contains(text, "inconclusive: ") || !strings.Contains(string(document), `"reason":"timed out"`) {
 			t.Errorf("prove with a timeout: got error %t, want the verdict unknown, timed out:\n%s", wrong, text)
 		}
 	})

@@ -21,15 +21,21 @@ type Doubt struct {
 // Doubts are the reasons to think that a spec is not the intended one. Vacuous invariants come last.
 type Doubts []Doubt
 
-// DoubtsIn selects the doubts among some warnings about a program.
+// DoubtsIn selects the doubts among some warnings about a program, in source order.
 func DoubtsIn(p *dedalus.Program, warnings dedalus.Diagnostics) (list Doubts) {
-	for _, d := range p.Unignored(warnings) {
-		if d.Class() == dedalus.Doubt {
-			comment, onLine := p.IgnoreComment(d)
+	var unplaced Doubts // these are more often the effect of a mistake than its cause
+	for _, d := range p.InOrder(p.Unignored(warnings)) {
+		if d.Class() != dedalus.Doubt {
+			continue
+		}
+		comment, onLine := p.IgnoreComment(d)
+		if d.Pos.IsValid() {
 			list = append(list, Doubt{d, comment, onLine})
+		} else {
+			unplaced = append(unplaced, Doubt{d, comment, onLine})
 		}
 	}
-	return list
+	return append(list, unplaced...)
 }
 
 // Mistake returns the first doubt that is not about vacuity, or nil. Vacuity leaves the results of the other

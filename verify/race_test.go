@@ -39,7 +39,7 @@ func result(v *verify.Verdict, err error) string {
 	return text
 }
 
-// limited makes a prover give up after a twentieth of a second's work.
+// limited makes a prover give up after a fifth of a second's work, half of which validates a proof.
 func limited(prover verify.Prover) verify.Prover {
 	return func(outer context.Context) (verify.Proof, error) {
 		ctx, cancel := context.WithCancel(outer)
@@ -47,7 +47,7 @@ func limited(prover verify.Prover) verify.Prover {
 		var done meter.Work
 		proof, err := prover(meter.With(ctx, func(work meter.Work) {
 			done += work
-			if done > meter.Second/20 {
+			if done > meter.Second/5 {
 				cancel()
 			}
 		}))
@@ -325,7 +325,7 @@ func TestRaceIsDeterministic(t *testing.T) {
 		never("out of range") :- phase(_, P), P > 4;`
 	for winner, source := range map[verify.Strategy]string{
 		verify.Symbolic: "// molly: eot=12 eff=12 crashes=0 nodes=a,b,c" + broadcast,
-		verify.IC3:      "// molly: eot=1000 eff=999 crashes=0 nodes=a,b" + phases,
+		verify.IC3:      "// molly: eot=4000 eff=3999 crashes=0 nodes=a,b" + phases,
 		verify.Classes:  "// molly: eot=20 eff=0 crashes=2 nodes=a,b,c" + history,
 	} {
 		p, o := problem(t, source)

@@ -180,7 +180,7 @@ func (k *certificateCheck) outdated(command string, refutes bool) string {
 		return ""
 	}
 	return fmt.Sprintf("the certificate is valid only under the semantics of an earlier release; "+
-		"%s the spec again, with molly %[1]s --certificate", command)
+		"run molly %s again to get a new one", command)
 }
 
 // accept ends the command for a valid certificate, which is inconclusive if it is outdated.

@@ -85,9 +85,11 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	if err != nil {
 		return e.failed(err)
 	}
-	doubts, err := e.doubts(c.Context())
-	if err != nil {
-		return e.failed(err)
+	doubts := verify.DoubtsIn(e.Program.Program, e.warnings)
+	if verify.Total(tally.Violating).Sign() == 0 {
+		if doubts, err = e.doubts(c.Context()); err != nil {
+			return e.failed(err)
+		}
 	}
 	if f.plot.Requested() {
 		title := fmt.Sprintf("%s under %v, crash probability %s", e.Program.Name(), e.Spec, chances[0].Crash)

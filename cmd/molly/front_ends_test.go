@@ -193,7 +193,7 @@ func TestFrontEndsAgree(t *testing.T) {
 	tier.Second(t, "many commands per spec")
 	for name, want := range map[string]string{
 		"wide": "counterexample", "livelock": "counterexample",
-		"commit": "pass", "counter": "pass",
+		"commit": "pass", "counter": "inconclusive",
 		"late": "inconclusive", "vacuous": "inconclusive",
 	} {
 		t.Run(name, func(t *testing.T) {

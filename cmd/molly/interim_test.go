@@ -52,12 +52,12 @@ func TestBackstopPrintsWhatIsKnown(t *testing.T) {
 		"verify delivery/simple --json":                                `"verdict":"counterexample"`,
 		"verify delivery/simple --format sarif":                        `"results"`,
 		"verify delivery/simple --all --json":                          `"listed":1`,
-		"verify delivery/ack --eot 5 --look-further=no":                "unknown: ",
+		"verify delivery/ack --eot 5 --look-further=no":                "inconclusive: ",
 		"verify testdata/interim/lost.ded":                             "counterexample: ",
 		"verify testdata/interim/lost.ded --json":                      `"verdict":"counterexample"`,
 		"verify testdata/interim/counter.ded --effort 1":               "inconclusive: ",
 		"verify testdata/interim/counter.ded --effort 1 --format json": `"result":"certified"`,
-		"prove delivery/ack":                                           "unknown: ",
+		"prove delivery/ack":                                           "inconclusive: ",
 		"prove delivery/simple --json":                                 `"verdict":"counterexample"`,
 	} {
 		t.Run(command, func(t *testing.T) { checkAbandonments(t, command, want) })

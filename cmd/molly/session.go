@@ -90,14 +90,11 @@ func (e *session) failed(err error) error {
 	return err
 }
 
-// doubts returns those of molly verify, for a command that has evaluated all runs itself. It adds their warnings.
+// doubts returns those of molly verify, for a command that has evaluated all runs without a violation. It adds their warnings.
 func (e *session) doubts(ctx context.Context) (verify.Doubts, error) {
 	r := verification.Run(ctx, e.Question, e.warnings, verify.Options{Strategy: verify.Symbolic, NoMinimize: true})
-	switch {
-	case r.Err != nil:
+	if r.Err != nil {
 		return nil, r.Err
-	case r.Kind != verify.Certified:
-		return verify.DoubtsIn(e.Program.Program, e.warnings), nil
 	}
 	e.warnings = r.Warnings
 	return r.Doubts, nil

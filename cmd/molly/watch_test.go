@@ -67,7 +67,7 @@ func TestWatch(t *testing.T) {
 	time.Sleep(200 * time.Millisecond)
 	put(t, file, failing)
 	w.sees(t, "--- changed: lock.ded", "unchanged: counterexample {C(server,2)} under ⟨6,4,1⟩\n")
-	if all := w.text(); strings.Contains(all, "unknown: ") || strings.Contains(all, "interrupted") || strings.Contains(all, "\x1b") {
+	if all := w.text(); strings.Contains(all, "inconclusive: ") || strings.Contains(all, "interrupted") || strings.Contains(all, "\x1b") {
 		t.Errorf("it said\n%s", all)
 	}
 	w.interrupt(t)
@@ -84,7 +84,7 @@ func TestWatchBound(t *testing.T) {
 		defer stop()
 		w.sees(t, "unknown: ", "Watching a.ded.")
 		put(t, "a.ded", quick)
-		w.sees(t, "--- changed: a.ded", "changed\n  before  unknown under ⟨6,3,0⟩: timed out\n  now     certified under ⟨6,4,0⟩\n")
+		w.sees(t, "--- changed: a.ded", "changed\n  before  inconclusive under ⟨6,3,0⟩: timed out\n  now     certified under ⟨6,4,0⟩\n")
 	})
 }
 

@@ -33,7 +33,7 @@ func TestSince(t *testing.T) {
 		{lost, text.Standing{Verdict: found(failure.Omit("a", "b", 1))}, "unchanged: counterexample {O(a,b,1)} under ⟨6,4,0⟩\n"},
 		{certified, text.Standing{Verdict: wider}, "changed\n  before  certified under ⟨6,4,0⟩\n  now     certified under ⟨6,4,1⟩\n"},
 		{certified, text.Standing{Verdict: vacuous}, "changed\n  before  certified under ⟨6,4,0⟩\n  now     vacuous under ⟨6,4,0⟩\n"},
-		{vacuous, text.Standing{Verdict: unknown}, "changed\n  before  vacuous under ⟨6,4,0⟩\n  now     unknown under ⟨6,4,0⟩: timed out\n"},
+		{vacuous, text.Standing{Verdict: unknown}, "changed\n  before  vacuous under ⟨6,4,0⟩\n  now     inconclusive under ⟨6,4,0⟩: timed out\n"},
 		{lost, text.Standing{Problem: "2 errors\nand more"}, "no verdict: 2 errors\n  previous verdict: counterexample {O(a,b,1)} under ⟨6,4,0⟩\n"},
 	} {
 		var b strings.Builder

@@ -175,9 +175,9 @@ func TestOutlook(t *testing.T) {
 func TestNeverRulesWithDifferentColumns(t *testing.T) {
 	q, v := verified(t, `// molly: eot=2 eff=0 crashes=0
 		p("a", 2)@1; p("a", 0)@1;
-		never("one", N, 6 / K) :- p(N, K);
+		never("one", N, 6 / K) :- p(N, K), K != 0;
 		never("two", K) :- p(_, K), K > 1;
-		never("none", 1 / K) :- p(_, K), K == 0;`, molly.Options{})
+		never("none", 1 / K) :- p(_, K), K < 0;`, molly.Options{})
 	var got []string
 	for _, violation := range v.Findings[0].Violated {
 		got = append(got, violation.Describe(q.Datalog()))

@@ -2,9 +2,7 @@ package decide
 
 import (
 	"fmt"
-	"slices"
 
-	"molly/datalog"
 	"molly/failure"
 	"molly/internal/spec/admissible"
 	"molly/internal/spec/clock"

@@ -24,13 +24,7 @@ type Bounds struct {
 
 // Static returns the warnings about a problem that need no evaluation. p has the inputs of the bounds.
 func Static(ctx context.Context, p *dedalus.Program, b Bounds) dedalus.Diagnostics {
-	s := settingOf(p, b.Spec, b.Nodes)
-	var list dedalus.Diagnostics
-	if b.Matter {
-		list = slices.Concat(p.Warnings(), p.WarningsUnder(s))
-	} else {
-		list = slices.Concat(p.Warnings(), p.Horizon(b.Spec.EOT), p.UnboundedWarnings(s))
-	}
+	list := slices.Concat(p.Warnings(), p.WarningsUnder(settingOf(p, b.Spec, b.Nodes)))
 	// The user is not to blame for a time or a fault that only the chosen bounds exclude.
 	list = slices.DeleteFunc(list, func(d dedalus.Diagnostic) bool {
 		choseEOT := b.Open != nil && b.Open.OpenEOT

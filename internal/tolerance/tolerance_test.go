@@ -139,7 +139,7 @@ func TestRows(t *testing.T) {
 			never("too much", N) :- total(N, X), X > 1;`, map[string]string{
 			"async": "not applicable: ",
 		}},
-		{"an asynchronous own model", "// molly: eot=4 eff=3 async=yes nodes=a,b\n" + retry, map[string]string{
+		{"an asynchronous own model", "// molly: eot=5 eff=4 async=yes nodes=a,b\n" + retry, map[string]string{
 			"delay": "proved for all run lengths, recovers in 1 round",
 		}},
 		{"a restart is tolerated although a permanent crash is not", "// molly: eot=4 eff=3 nodes=a,b\n" +
@@ -149,6 +149,7 @@ func TestRows(t *testing.T) {
 			"combined":  "proved for all run lengths, recovers in 1 round if crashes stop, if the node restarts",
 		}},
 		{"a proof refutes a row that the search certifies", `// molly: eot=3 eff=2 loss=no nodes=a,b
+			// lint:file-ignore silent-node the bounds are meant to be too short
 			persistent got;
 			got("b")@async :- now("a", 5);
 			never("silent", N) :- now(N, 9), N == "b", notin got(N);`, map[string]string{
@@ -395,8 +396,8 @@ func TestUnmet(t *testing.T) {
 		{directive + retry, "skew", ""},
 		{directive + retry, "crashes=1", "breaks"},
 		{directive + retry, "nodes+1", "is not applicable"},
-		{directive + retry + `sometimes("a gets it") :- got("a");`, "own", "is inconclusive: a sometimes claim was not reached"},
-		{directive + "p(\"a\", 1)@1;\npre(N) :- p(N, 2);\npost(N) :- p(N, 3);", "own", "holds only vacuously"},
+		{directive + retry + `sometimes("gets it early") :- got(N), now(N, 1);`, "own", "is inconclusive: a sometimes claim was not reached"},
+		{directive + "p(\"a\", 1)@1..;\npre(N) :- p(N, 2); // lint:ignore vacuous meant\npost(N) :- p(N, 3);", "own", "holds only vacuously"},
 	} {
 		if results[test.spec] == nil {
 			results[test.spec] = analyze(t, test.spec)

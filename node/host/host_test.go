@@ -68,7 +68,7 @@ func TestCommands(t *testing.T) {
 	if code, out, _ := run(t, "", "trace", file); code != cli.OK || !strings.Contains(out, "server: Lock from c1") {
 		t.Errorf("%d: %s", code, out)
 	}
-	if code, out, _ := run(t, "fire c1 want\ndeliver all\ndeliver server c1", "step", "--never", "c1.Holds > 0"); code != cli.OK || !strings.Contains(out, "violation") {
+	if code, out, _ := run(t, "fire c1 want\ndeliver all\ndeliver server c1", "step", "--never", "c1.Holds > 0"); code != cli.Violation || !strings.Contains(out, "violation") {
 		t.Errorf("%d: %s", code, out)
 	}
 	for _, c := range []struct{ args, want string }{

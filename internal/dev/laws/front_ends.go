@@ -9,6 +9,7 @@ import (
 // returns the grade that each gives to a file.
 func FrontEnds(dir string, grades func(file string) map[string]string) Law {
 	check := func(t *trial) {
+		t.meant = t.IntN(3) > 0
 		if t.load(t.program) == nil {
 			return
 		}

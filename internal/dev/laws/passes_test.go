@@ -46,7 +46,7 @@ func claimOf(t *testing.T, p timedProgram) *passClaim {
 		}
 		return &passClaim{result.Spec.EOT, result.Spec.EFF, result.Chosen.Recovery}
 	}
-	source, err := molly.Parse(mainFile, p.Source)
+	source, err := molly.Parse(mainFile, randprog.IgnoringDoubts(p.Source))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, p.Source)
 	}

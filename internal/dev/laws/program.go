@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/randprog"
 )
 
 const (
@@ -18,6 +19,7 @@ const (
 // A program is a generated spec. It keeps its clauses apart, so that a law can edit them without
 // the code under test.
 type program struct {
+	meant    bool // comments accept its doubts, so that it can pass
 	clauses  []clause
 	spec     failure.Spec // without inputs
 	nodes    []string
@@ -65,6 +67,11 @@ func (p *program) files() files {
 	}
 	if f[includedFile] != "" {
 		f[mainFile] += fmt.Sprintf("include %q;\n", includedFile)
+	}
+	if p.meant {
+		for name, text := range f {
+			f[name] = randprog.IgnoringDoubts(text)
+		}
 	}
 	return f
 }

@@ -21,6 +21,7 @@ func Routes() Law { return routed(func(*causes.Outcome) {}) }
 // routed is [Routes] for outcomes that a function has edited.
 func routed(edit func(*causes.Outcome)) Law {
 	check := func(t *trial) {
+		t.meant = true
 		s := t.load(t.program)
 		if s == nil {
 			return

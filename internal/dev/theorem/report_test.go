@@ -25,8 +25,6 @@ func TestTextsNeedEachCondition(t *testing.T) {
 		{"prove", proof, `"caps":"n=3"`, headline, " under the cap n=3"},
 		{"prove", proof, `"caps":"n=3"`, "proved: under the cap n=30%s", " and n=3"},
 		{"prove", proof, `"recovery":4`, headline, " and recovers within 4 rounds"},
-		{"prove", proof, `"recovery":4`, "proved: it eventually recovers\nproved: it recovers%s", " within 4 rounds"},
-		{"prove", proof, `"recovery":4`, "proved: it is safe%s\nproved: it recovers within 4 rounds", " eventually"},
 		{"prove", proof, `"eventually":true`, headline, " and eventually recovers"},
 		{"prove", proof, `"failure_free_rounds":7`, headline, ", but ends the failure-free run after 7 rounds"},
 		{"prove", proof, `"claim":{"conditions":["on Mondays"]}`, headline, " on Mondays"},

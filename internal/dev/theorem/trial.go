@@ -1,6 +1,8 @@
 package theorem
 
 import (
+	"molly/internal/dev/randprog"
+
 	"context"
 	"encoding/json"
 	"fmt"
@@ -114,8 +116,8 @@ func (t *trial) addClaims(r result, claims []claim) {
 
 // runCommands runs prove first, because its results decide which other commands can add a pass.
 func (t *trial) runCommands() {
-	t.write(mainFile, t.source)
-	t.write(libraryFile, t.library)
+	t.write(mainFile, randprog.IgnoringDoubts(t.source))
+	t.write(libraryFile, randprog.IgnoringDoubts(t.library))
 	settle := t.late || t.random.IntN(4) > 0
 	whole := t.prove(settle, "")
 	if t.caps != nil {
@@ -202,7 +204,7 @@ func (t *trial) test(proof proveDocument) {
 	if proof.Recovery != nil && t.random.IntN(2) == 0 { // a time that is too short must not pass
 		expectation += fmt.Sprint(" recovery=", max(*proof.Recovery-t.random.IntN(2), 0))
 	}
-	t.write(testFile, t.source+expectation+"\n")
+	t.write(testFile, randprog.IgnoringDoubts(t.source+expectation))
 	var d testDocument
 	r := t.execute(&d, proofWork, "test", t.path(testFile))
 	t.log = append(t.log, "  "+expectation)

@@ -173,7 +173,7 @@ func roundsAndFaults(spec failure.Spec) string {
 
 // vacuousPass warns of a pass under given bounds that says nothing about the protocol.
 func (s *Summary) vacuousPass(v *verify.Verdict) {
-	if !v.Vacuous || v.Doubts.Mistake() != nil {
+	if !v.Vacuous {
 		return
 	}
 	why := s.subject.Outcomes.DescribeVacuous(s.subject.Program)

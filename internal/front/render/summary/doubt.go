@@ -12,16 +12,16 @@ func (s *Summary) stateDoubts(g verify.Grounds) {
 	if mistake := g.Doubts.Mistake(); mistake != nil {
 		s.withholdProofs()
 		s.weakHeadline(mistake.Reason())
-		s.AddCommand(scope.Next, fmt.Sprintf("fix the spec, or if it is meant so, add this comment to %s:", mistake.Place()), mistake.Comment)
+		s.AddCommand(scope.Next, fmt.Sprintf("resolve the warning, or if it is intended, add this comment to %s:", mistake.Place()), mistake.Comment)
 	} else if vacuous := g.Doubt(); vacuous != nil {
 		s.AddCommand(scope.Next, fmt.Sprintf("if the invariant is meant to be vacuous, add this comment to %s:", vacuous.Place()), vacuous.Comment)
 	}
 }
 
-// withholdProofs removes the statements that someone could cite, and the advice on proofs. They are about a spec
+// withholdProofs removes the statements that someone could cite, and the advice on further searches. They are about a spec
 // that may not be the intended one.
 func (s *Summary) withholdProofs() {
-	s.Remove(scope.Proved, scope.Bounded, scope.Recovery, scope.Obstacle, scope.Next)
+	s.Remove(scope.Proved, scope.Bounded, scope.Recovery, scope.Next)
 	for i := range s.Properties {
 		if s.Properties[i].Label == Proved {
 			s.Properties[i].set(NoViolation, " in the spec as written")

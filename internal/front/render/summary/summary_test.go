@@ -107,7 +107,7 @@ func TestAVacuousInvariantIsNotCalledSafe(t *testing.T) {
 	subject := subjectOf(t, terms)
 	safety := decided(subject.Program, "negative", "too large")
 	safety[1].Reached = false
-	s := OfProof(subject, &prove.Result{Verdict: prove.Unknown, Safety: safety}, "")
+	s := OfProof(subject, &prove.Result{Verdict: prove.Unknown, Safety: safety})
 	if strings.Contains(s.Sentence, "is safe") || s.Properties[1].Label != Vacuous {
 		t.Errorf("got %q with\n%s\nwant no claim of safety, and a vacuous second invariant", s.Sentence, results(s))
 	}
@@ -151,7 +151,7 @@ func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
 		o, part := c.Request()
 		return fmt.Sprint(part.Properties, o.Caps)
 	}
-	got := fmt.Sprint(OfProof(subject, r, "").Remarks())
+	got := fmt.Sprint(OfProof(subject, r).Remarks())
 	const want = "[{Obstacle [{there is no proof: integers grow (term changes at terms.ded:3) }]} " +
 		"{Next [{prove safety under a cap: [negative too large] term=3}]}]"
 	if got != want {
@@ -176,7 +176,7 @@ func TestTheWitnessIsProminentOnlyWithoutInvariants(t *testing.T) {
 		subject.Run = func(failure.Spec, failure.Scenario) string { return "molly run terms.ded" }
 		properties := decided(subject.Program, "on", "off")
 		properties[len(properties)-1].Witness = &prove.Witness{}
-		s := OfProof(subject, &prove.Result{Verdict: prove.Proved, Properties: properties}, "")
+		s := OfProof(subject, &prove.Result{Verdict: prove.Proved, Properties: properties})
 		if got := fmt.Sprint(s.Remarks()); strings.Contains(got, "molly run terms.ded") != want {
 			t.Errorf("%s has the remarks %s", source, got)
 		}
