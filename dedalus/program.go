@@ -33,8 +33,9 @@ type Program struct {
 	tolerated     Diagnostics // harmless cases of a warning: not reported, but they justify an ignore comment
 
 	overwrites []unit.Overwrite
-	offNodes   map[string]bool // the relations that hold history at a location that is not a node
-	queues     []ast.Queue     // without those that another file extends
+	offNodes   map[string]bool  // the relations that hold history at a location that is not a node
+	queues     []ast.Queue      // without those that another file extends
+	unselected *datalog.Program // loaded before the first Select, or nil
 	selected   []string
 	settled    *settledChoices
 }

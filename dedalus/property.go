@@ -1,6 +1,10 @@
 package dedalus
 
-import "molly/datalog"
+import (
+	"cmp"
+
+	"molly/datalog"
+)
 
 // Select returns the program with only the named invariants and claims: see [datalog.Program.Select].
 func (p *Program) Select(names ...string) (*Program, error) {
@@ -10,6 +14,7 @@ func (p *Program) Select(names ...string) (*Program, error) {
 	}
 	q := *p
 	q.program, q.loaded, q.order, q.selected = selected, selected, nil, names
+	q.unselected = cmp.Or(p.unselected, p.loaded)
 	if p.loaded != p.program {
 		q.loaded, err = p.loaded.Select(names...)
 	}

@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -16,7 +17,8 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 	if len(nodes) == 0 {
 		nodes = nil
 	}
-	for _, m := range p.loaded.UnmatchedStrings(nodes) {
+	// A selection compares the first column of a rule with the names of properties, which the user has not written.
+	for _, m := range cmp.Or(p.unselected, p.loaded).UnmatchedStrings(nodes) {
 		reported := func(d Diagnostic) bool { return d.Pos == m.Pos && d.Code == report.CodeMisspelled }
 		if slices.ContainsFunc(p.warnings, reported) {
 			continue

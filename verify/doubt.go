@@ -21,21 +21,21 @@ type Doubt struct {
 // Doubts are the reasons to think that a spec is not the intended one. Vacuous invariants come last.
 type Doubts []Doubt
 
-// DoubtsIn selects the doubts among some warnings about a program, in source order.
+// DoubtsIn selects the doubts among some warnings about a program, with the likely causes first.
 func DoubtsIn(p *dedalus.Program, warnings dedalus.Diagnostics) (list Doubts) {
-	var unplaced Doubts // these are more often the effect of a mistake than its cause
+	var effects Doubts // an unused relation or a silent node is more often the effect of a mistake than its cause
 	for _, d := range p.InOrder(p.Unignored(warnings)) {
 		if d.Class() != dedalus.Doubt {
 			continue
 		}
 		comment, onLine := p.IgnoreComment(d)
-		if d.Pos.IsValid() {
+		if d.Pos.IsValid() && d.Code != "unread" {
 			list = append(list, Doubt{d, comment, onLine})
 		} else {
-			unplaced = append(unplaced, Doubt{d, comment, onLine})
+			effects = append(effects, Doubt{d, comment, onLine})
 		}
 	}
-	return append(list, unplaced...)
+	return append(list, effects...)
 }
 
 // Mistake returns the first doubt that is not about vacuity, or nil. Vacuity leaves the results of the other

@@ -120,6 +120,10 @@ func gradeByTest(t *testing.T, file string) string {
 	case meets("counterexample"):
 		return "counterexample"
 	case meets("certified"):
+		// Without bounds, that expectation asks for less than verify, which needs a proof.
+		if _, out := standardOutput("", "verify", file, "--look-further=no"); strings.Contains(out, "to accept these bounds") {
+			return "inconclusive"
+		}
 		return "pass"
 	}
 	// The expectation vacuous covers weak passes too, so only the text of verify can tell them apart.

@@ -82,7 +82,7 @@ func TestWatchBound(t *testing.T) {
 		put(t, "a.ded", joins)
 		w, stop := watchInProcess(t, "a.ded", "--timeout", "200ms", "--crashes", "0")
 		defer stop()
-		w.sees(t, "unknown: ", "Watching a.ded.")
+		w.sees(t, "inconclusive: ", "Watching a.ded.")
 		put(t, "a.ded", quick)
 		w.sees(t, "--- changed: a.ded", "changed\n  before  inconclusive under ⟨6,3,0⟩: timed out\n  now     certified under ⟨6,4,0⟩\n")
 	})
