@@ -148,6 +148,9 @@ func checkStrayComments(r *report.Reporter, s *source, comments []syntax.Token) 
 			case !l.alone:
 				open = annotation{}
 			case open != annotation{} && open != lintComment && (indented || onlyAssignments().MatchString(l.text)):
+				if statesVerdict().MatchString(l.text) { // a directive has no verdict
+					open = expectationComment
+				}
 				l.reportKeyword(r, open)
 			case !follows && onlySettings(l.text):
 				l.reportKeyword(r, directiveComment)

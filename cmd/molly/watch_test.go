@@ -77,7 +77,7 @@ func TestWatch(t *testing.T) {
 func TestWatchBound(t *testing.T) {
 	t.Chdir(t.TempDir())
 	// Expectations are checked in parallel, and a virtual clock stops while a goroutine waits for a lock.
-	quick := strings.ReplaceAll(boundedTemplate("a"), "// expect:", "//")
+	quick := strings.ReplaceAll(boundedTemplate("a"), "// expect:", "// //")
 	synctest.Test(t, func(t *testing.T) {
 		put(t, "a.ded", joins)
 		w, stop := watchInProcess(t, "a.ded", "--timeout", "200ms", "--crashes", "0")

@@ -2,7 +2,6 @@ package wire
 
 import (
 	"molly/internal/tolerance"
-	"molly/verify"
 )
 
 // Tolerance is the result of molly tolerance.
@@ -123,7 +122,7 @@ func newToleranceOutcome(r *tolerance.Result, row *tolerance.Row, o *tolerance.O
 // statedVerdict withholds a pass of a spec that may not be the intended one.
 func statedVerdict(r *tolerance.Result, v tolerance.Verdict) tolerance.Verdict {
 	if r.HasMistake && v.Holds() {
-		return tolerance.Verdict(verify.Inconclusive)
+		return tolerance.Inconclusive
 	}
 	return v
 }

@@ -53,6 +53,10 @@ func vacuity(source *dedalus.Program, list []vacuous) verify.Doubts {
 	p := source.Datalog()
 	var warnings dedalus.Diagnostics
 	for _, q := range list {
+		// A rule without a name can derive a selected one too, so the selection keeps it.
+		if names := source.Selected(); len(names) > 0 && !slices.Contains(names, q.Name) {
+			continue
+		}
 		w := verify.Warning{Code: verify.CodeVacuous, Pos: q.Pos, Text: fmt.Sprintf("the invariant %q is vacuous", q.Name)}
 		if !q.Pos.IsValid() {
 			w.Text = "the default invariant is vacuous"

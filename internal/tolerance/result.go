@@ -29,6 +29,8 @@ const (
 	Breaks        Verdict = "breaks"
 	NotApplicable Verdict = "not applicable"
 	Undecided     Verdict = "undecided"
+	// Inconclusive replaces a pass in the report of a table that has a mistake; see [Result].
+	Inconclusive Verdict = "inconclusive"
 )
 
 // Holds reports whether the verdict is a pass.
