@@ -54,6 +54,12 @@ type InputMeter interface {
 	Consumed(node int) int64
 }
 
+// ThreadMeter is a Backend that can observe whether its nodes are waiting for a processor or using one.
+type ThreadMeter interface {
+	// Runnable reports whether a node has a runnable thread, or false if that is unknown.
+	Runnable(node int) bool
+}
+
 // WorkMeter is a deterministic Backend that measures its cost. Virtual time is no such measure,
 // because it is free while the nodes are idle, and starting them takes almost none.
 type WorkMeter interface {

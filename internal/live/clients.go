@@ -210,19 +210,20 @@ func (r *run) setUp(node int, body map[string]any, then func()) {
 		switch {
 		case r.status[node] == down: // killed again
 		case reply == nil && r.OpenFlow():
-			r.failSlowStart(0, "did not complete an OpenFlow handshake within --init-timeout %v", r.InitTimeout)
+			r.failSlowStart(0, "", "did not complete an OpenFlow handshake within --init-timeout %v", r.InitTimeout)
 		case reply == nil && r.trace.Stats.Deviations[strayReply] != "" && !r.started:
-			r.failSlowStart(node, "did not answer %s within %v\n%s", kind, r.InitTimeout,
+			r.failSlowStart(node, "", "did not answer %s within %v\n%s", kind, r.InitTimeout,
 				r.trace.Stats.Deviations[strayReply])
 		case reply == nil:
-			r.failSlowStart(node, "did not answer %s within %v: end each message with a newline and flush "+
-				"standard output, or raise --init-timeout", kind, r.InitTimeout)
+			r.failSlowStart(node, "end each message with a newline and flush standard output, or raise "+
+				"--init-timeout", "did not answer %s within %v", kind, r.InitTimeout)
 		case ParseHead(reply).Type != kind+"_ok":
 			r.fail(node, "answered %s with %.200s: expected type %q", kind, reply, kind+"_ok")
 		default:
 			if kind != "init" { // Maelstrom checks only its type
 				r.checkSchema(node, kind, reply)
 			}
+			r.initialized = r.initialized || !r.OpenFlow() // Molly's own switches always start
 			then()
 		}
 	})

@@ -50,6 +50,12 @@ type Config struct {
 
 	// Linger repeats the final reads after all of Settle. Plain WebAssembly runs always do.
 	Linger bool `json:"linger,omitempty"`
+	// Quiet waits for all of Settle before the first final read, as Maelstrom does. The first reads of
+	// a set or counter then decide.
+	Quiet bool `json:"quiet,omitempty"`
+	// Stalls makes a node that has stopped answering a violation. A search sets it for the replays of
+	// a run with a Trace.Stall.
+	Stalls bool `json:"stalls,omitempty"`
 	// Patience, if it exceeds Settle, is the time for operations to succeed again after the faults.
 	Patience time.Duration `json:"patience,omitempty"`
 	// Idle is the duration of a run without planned operations.

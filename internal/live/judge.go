@@ -13,7 +13,8 @@ import (
 	"molly/internal/live/workload"
 )
 
-// NoProgress is the violation of a simulated system that does not recover from its faults.
+// NoProgress is the violation of a simulated system that does not recover from its faults, or of a
+// node that stops answering while others answer.
 const NoProgress = "no-progress"
 
 // judge decides a run whose inputs and faults have ended.
@@ -35,7 +36,7 @@ func (r *run) judge() {
 	settle := r.Settle + max(0, r.delayed-r.now())
 	audit := workload.Audit{
 		Workload: r.workload, Subject: subject{r}, Models: r.Models(), Settle: settle,
-		Patience: r.Patience, Linger: r.Linger || (r.Exact() && !r.Simulate),
+		Quiet: r.Quiet, Patience: r.Patience, Linger: r.Linger || (r.Exact() && !r.Simulate),
 		Serving: r.Serving, Unsupported: r.unsupported, Maelstrom: r.Maelstrom,
 	}
 	if r.Processes() { // in a cluster, the reader is only the client
@@ -50,18 +51,26 @@ func (r *run) judge() {
 	if v.Stalled == "" {
 		v = audit.Run()
 	}
-	r.trace.Stats.Serving = v.Serving
+	r.trace.Stats.Serving, r.trace.Stats.Rereading = v.Serving, v.Rereading
+	stall := r.findStall(v)
 	switch stats, patience := &r.trace.Stats, max(r.Settle, r.Patience); {
 	case r.stopped():
 	case v.Anomaly != nil:
 		if r.Revision > 0 {
 			r.diagnose(audit, v.Anomaly)
 		}
+		if r.Quiet && r.workload.Converges && v.Anomaly.Transient {
+			v.Anomaly.Text += "\nthe nodes had all of --settle to converge without reads, and were then read once"
+		}
 		r.report(v.Anomaly, v.Late)
 	case errors.Is(v.Undecided, workload.ErrOverloaded):
 		r.trace.Gap = v.Undecided.Error() + "\nhint: " + r.adviseOnLoad()
 	case v.Undecided != nil:
 		r.trace.Gap = v.Undecided.Error()
+	case stall != nil && r.Stalls:
+		r.trace.Violation = stall
+	case stall != nil:
+		r.trace.Gap, r.trace.Stall = stall.Text, stall
 	case v.Silent != "":
 		problem := cmp.Or(r.finalErrors[v.Silent], r.explainSilence(r.index[v.Silent]))
 		if v.Serving < r.Serving {

@@ -27,6 +27,8 @@ type run struct {
 	origin   time.Duration // the backend's time when the nodes were initialized
 	recorded int           // bytes of internal events
 
+	initialized bool // some node has completed the current step of the initialization
+
 	names     []string
 	index     map[string]int
 	status    []status
@@ -65,10 +67,17 @@ const (
 // NodeError reports a program that cannot be tested, for example because it breaks the protocol.
 type NodeError struct {
 	Text      string
-	SlowStart bool // a node has missed Config.InitTimeout
+	SlowStart bool   // a node has missed Config.InitTimeout
+	Started   bool   // before the slow start, some node of the run had started
+	Hint      string // for a program that has never started
 }
 
-func (e *NodeError) Error() string { return e.Text }
+func (e *NodeError) Error() string {
+	if e.Hint == "" {
+		return e.Text
+	}
+	return e.Text + "\nhint: " + e.Hint
+}
 
 // Run executes inputs and checks the history. If script is nil, inputs occur at their planned
 // times. The configuration must be valid.
@@ -131,6 +140,7 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		intake: make([]intake, c.Nodes), written: make([]int64, c.Nodes),
 	}
 	r.trace.Config.Tap = Tap{}
+	r.stores.staleByType = c.Quiet
 	r.trace.Stats.Applied, r.trace.Stats.SingleNode = map[string]bool{}, c.Nodes == 1
 	if customizer, ok := backend.(Customizer); ok {
 		r.workload, err = customizer.Customize(r.workload)
@@ -154,11 +164,12 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		r.boot(n, func() {})
 	}
 	r.loop(r.idle)
+	r.initialized = false // the program may lack a handler for topology
 	for n := range r.names {
 		r.configure(n)
 	}
 	r.loop(r.idle)
-	r.started, r.origin = true, backend.Now()
+	r.started, r.initialized, r.origin = true, true, backend.Now()
 	r.record(Event{Kind: Ready})
 	if c.OnReady != nil {
 		c.OnReady()
@@ -296,9 +307,10 @@ func (r *run) fail(node int, format string, args ...any) {
 	}
 }
 
-func (r *run) failSlowStart(node int, format string, args ...any) {
+func (r *run) failSlowStart(node int, hint, format string, args ...any) {
 	if !r.stopped() {
-		r.err = &NodeError{Text: r.blameAndKill(node, format, args...), SlowStart: true}
+		text := r.blameAndKill(node, format, args...)
+		r.err = &NodeError{Text: text, SlowStart: true, Started: r.initialized, Hint: hint}
 	}
 }
 

@@ -51,7 +51,10 @@ type Stores struct {
 	observed map[string]int // by caller
 	// stale is not nil during a round of final reads. It has the callers and keys that seq-kv has
 	// served since the round began.
-	stale map[[2]string]bool
+	stale map[[3]string]bool
+	// staleByType also distinguishes the types of requests in stale, so that a cas that changes nothing
+	// does not refresh a stale read by luck.
+	staleByType bool
 
 	replicas [3]map[history.Value]cell // of lww-kv
 	clock    int
@@ -70,7 +73,7 @@ func NewStores(seed uint64) *Stores {
 func (s *Stores) BeStale(stale bool) {
 	s.stale = nil
 	if stale {
-		s.stale = map[[2]string]bool{}
+		s.stale = map[[3]string]bool{}
 	}
 }
 
@@ -157,7 +160,11 @@ func (s *Stores) sequential(caller string, key history.Value, q kvRequest) (out 
 	version := oldest + s.random.IntN(s.newest-oldest+1)
 	// The first request of a final read gets the oldest legal version. Otherwise a program that
 	// ignores staleness would pass by luck, or because the read is repeated.
-	if request := [2]string{caller, string(key)}; s.stale != nil && !s.stale[request] {
+	request := [3]string{caller, string(key)}
+	if s.staleByType {
+		request[2] = q.Type
+	}
+	if s.stale != nil && !s.stale[request] {
 		version, s.stale[request] = oldest, true
 	}
 	out, next := q.apply(at(version))

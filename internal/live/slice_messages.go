@@ -51,7 +51,30 @@ func (s Slice) rankMessages(candidates []int, x Exchanges) []int {
 	slices.SortStableFunc(calls, func(a, b int) int { return owners[a] - owners[b] })
 	updates := filter(calls, func(i int) bool { return isUpdate(t.Events[i]) })
 	carriers, others := s.representatives(amongNodes, owners)
-	return slices.Concat(stale, racing, carriers, updates, calls, others)
+	return slices.Concat(t.beforeExit(candidates), stale, racing, carriers, updates, calls, others)
+}
+
+// beforeExit returns the candidates on which a node may have exited, latest first. Molly keeps
+// delivering until it notices the exit, so these are the node's last few messages, and the last one of
+// a few other types.
+func (t *Trace) beforeExit(candidates []int) (messages []int) {
+	const latest, limit = 3, 6
+	v := t.Violation
+	if v == nil || v.Kind != NodeExit || t.Truncated {
+		return nil
+	}
+	types := map[string]bool{}
+	for _, e := range slices.Backward(t.Events) {
+		if e.Kind != Deliver || !slices.Contains(v.Nodes, e.Node) || len(messages) == limit {
+			continue
+		}
+		messageType := t.Events[e.Ref].Text
+		if (len(messages) < latest || !types[messageType]) && slices.Contains(candidates, e.Ref) {
+			messages = append(messages, e.Ref)
+			types[messageType] = true
+		}
+	}
+	return messages
 }
 
 // unrelated is the owner of a message whose operation is not in the slice.

@@ -25,6 +25,8 @@ type Trace struct {
 	Inputs []Input `json:"-"`
 	Events []Event `json:"-"`
 	Stats  Stats   `json:"-"`
+	// Stall is the violation that Gap becomes if it recurs in replays.
+	Stall *Violation `json:"-"`
 	// IsPrefix marks the result of Prefix, which lacks the end of a run.
 	IsPrefix bool `json:"-"`
 	// scheduled has, for each event of an ordered replay, its time on the clock of the script.
@@ -68,7 +70,7 @@ type Violation struct {
 	Text      string   `json:"text"`
 	Inputs    []int    `json:"inputs,omitempty"`    // the operations that witness it
 	Witnesses []int    `json:"witnesses,omitempty"` // their Invoke events, including final reads
-	Nodes     []string `json:"nodes,omitempty"`     // whose final reads are wrong
+	Nodes     []string `json:"nodes,omitempty"`     // whose final reads are wrong, or that exited
 	// Lost counts the values of a lost-value violation. Traces of earlier releases lack it, and
 	// their Nodes cover only the first value.
 	Lost int `json:"lost,omitempty"`
@@ -158,6 +160,9 @@ type Stats struct {
 	Duration            time.Duration   // on the backend's clock
 	Work                uint64          `json:"-"` // of one run, if its backend is a WorkMeter
 	OutOfMemory         bool            `json:"-"` // of one run, if its backend is a MemoryUser
+
+	// Rereading is for how long one run repeated its final reads until the nodes had converged.
+	Rereading time.Duration `json:"-"`
 
 	Ineffective     int          `json:",omitempty"` // the Faults that had no effect
 	ServiceMessages int          `json:",omitempty"` // the Messages to or from a service

@@ -24,6 +24,9 @@ const oldestGo, newestGo = "go1.26", "go1.27"
 
 // Options describe a build.
 type Options struct {
+	// Home is the directory of the cluster file. Update prefers the packages below it.
+	Home string
+
 	Dir      string   // in which the go command runs; "" is the current directory
 	Packages []string // patterns; packages other than main are ignored
 	Output   string   // a directory, or a file that ends in .wasm

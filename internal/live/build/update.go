@@ -25,7 +25,7 @@ type Target struct {
 
 // Update builds the targets that are missing or stale, and returns their files. It finds their
 // packages among o.Packages, or by default among the packages and tools of the Go module, and
-// otherwise beside the targets. Without o.Flags, a module keeps the flags that it was built with.
+// in modules beside the targets. Without o.Flags, a module keeps the flags that it was built with.
 func Update(ctx context.Context, o Options, targets []Target) (files []string, err error) {
 	b := &builder{Options: o, ctx: ctx, command: "go"}
 	mains, unlisted := b.findMains(linux)
@@ -34,12 +34,8 @@ func Update(ctx context.Context, o Options, targets []Target) (files []string, e
 	}
 	builds := map[string]*Options{} // by directory and flags
 	for _, t := range targets {
-		owner := b
-		main, err := b.choose(mains, t.File)
+		owner, main, err := b.resolve(mains, t.File)
 		_, missing := os.Stat(t.File)
-		if main == nil && err == nil {
-			owner, main, err = b.searchElsewhere(t.File)
-		}
 		switch {
 		case err != nil:
 			return nil, err
@@ -62,27 +58,6 @@ func Update(ctx context.Context, o Options, targets []Target) (files []string, e
 		}
 	}
 	return files, nil
-}
-
-// searchElsewhere looks for the package of a file that the Go module lacks on Linux. A client in a
-// module of its own leaves the server's module unchanged.
-func (b *builder) searchElsewhere(file string) (owner *builder, main *goPackage, err error) {
-	mains, _ := b.findMains(webAssembly) // the search for Linux has reported any error
-	if main, err = b.choose(mains, file); main != nil || err != nil {
-		return b, main, err
-	}
-	own, _ := b.run("env", "GOMOD")
-	for _, dir := range []string{strings.TrimSuffix(file, ".wasm"), filepath.Dir(file)} {
-		owner = &builder{Options: Options{Dir: dir, Warn: b.Warn}, ctx: b.ctx, command: b.command}
-		if module, err := owner.run("env", "GOMOD"); err != nil || bytes.Equal(module, own) {
-			continue
-		}
-		mains, _ = owner.findMains(linux) // the directory may be in no module
-		if main, err = owner.choose(mains, file); main != nil || err != nil {
-			break
-		}
-	}
-	return owner, main, err
 }
 
 // addTarget adds a module to the build that has its directory and flags.
@@ -138,34 +113,8 @@ func (b *builder) absoluteDir() string {
 	return dir
 }
 
-// choose returns the package of a file, or nil.
-func (b *builder) choose(mains []*goPackage, file string) (*goPackage, error) {
-	name := strings.TrimSuffix(filepath.Base(file), ".wasm")
-	previous := readManifest(file)
-	isNear := func(p *goPackage) bool {
-		relative, err := filepath.Rel(b.absoluteDir(), p.Dir)
-		return err == nil && filepath.IsLocal(relative)
-	}
-	for _, matches := range []func(*goPackage) bool{
-		func(p *goPackage) bool { return previous != nil && p.ImportPath == previous.Package },
-		func(p *goPackage) bool { return p.programName() == name && isNear(p) },
-		func(p *goPackage) bool { return p.programName() == name },
-		func(p *goPackage) bool { return filepath.Base(p.Dir) == name }, // as earlier releases named it
-	} {
-		found := slices.DeleteFunc(slices.Clone(mains), func(p *goPackage) bool { return !matches(p) })
-		if len(found) > 1 {
-			return nil, fmt.Errorf("the program %s could be %s or %s\nhint: list the right one in the cluster "+
-				"file, as in \"build: {packages: [%[2]s, …]}\"", name, found[0].ImportPath, found[1].ImportPath)
-		}
-		if len(found) == 1 {
-			return found[0], nil
-		}
-	}
-	return nil, nil
-}
-
 func noPackage(file string, mains []*goPackage, unlisted error) error {
-	name := strings.TrimSuffix(filepath.Base(file), ".wasm")
+	name := programOf(file)
 	if unlisted != nil {
 		return fmt.Errorf("cannot build the program %s: %w", name, unlisted)
 	}

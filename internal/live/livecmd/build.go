@@ -114,7 +114,7 @@ func buildCluster(t *cli.Tool, c live.Config, flags []string) ([]string, error) 
 		return nil, err
 	}
 	out := &console{stderr: t.Stderr}
-	o := build.Options{Dir: file.Build.Dir, Packages: file.Build.Packages, Warn: out.warn}
+	o := build.Options{Home: file.Dir, Dir: file.Build.Dir, Packages: file.Build.Packages, Warn: out.warn}
 	if !filepath.IsAbs(o.Dir) {
 		o.Dir = filepath.Join(file.Dir, o.Dir)
 	}

@@ -152,6 +152,9 @@ func run(t *cli.Tool, f *flags) error {
 		return err
 	}
 	ctx, out := t.Context(), &console{stderr: t.Stderr}
+	for _, warning := range f.warnings {
+		out.warn(warning)
+	}
 	e, done, err := newEngine(ctx, out, f.config, f.replayFlags, int(f.jobs))
 	if err != nil {
 		return err

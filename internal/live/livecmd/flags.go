@@ -109,6 +109,8 @@ type flags struct {
 
 	defaultNemesis bool // simulationDefaults has set --nemesis
 
+	warnings []string // about the settings
+
 	store                          string
 	logStderr, logSend, logReceive bool
 
@@ -282,7 +284,7 @@ func (f *flags) complete(set *pflag.FlagSet, args []string) error {
 	if err := c.Validate(); err != nil {
 		return err
 	}
-	err = cmp.Or(validateConditions(*c), plan.Validate(), f.output.validate(),
+	err = cmp.Or(f.checkModels(set), validateConditions(*c), plan.Validate(), f.output.validate(),
 		option.OneOf("strategy", f.strategy, []string{"random", "ldfi"}))
 	if err == nil {
 		f.resolveRuns()

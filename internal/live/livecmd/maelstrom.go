@@ -11,6 +11,7 @@ import (
 	"molly/internal/base/textfile"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/internal/live/workload"
 )
 
 // maelstromDefaults are the settings in which Maelstrom differs from molly live.
@@ -57,6 +58,8 @@ The guide is docs/live.md.
 			if f.config.Workload == "lin-kv" && !c.Flags().Changed("settle") {
 				f.config.Patience = time.Minute // the tutorial's Raft repairs logs one entry at a time
 			}
+			// These are the workloads for which Maelstrom has a final phase.
+			f.config.Quiet = workload.Find(f.config.Workload).Converges || f.config.Workload == "kafka"
 			f.search.Plan.Skewed, f.search.Plan.Recovery = true, f.search.Plan.Interval
 			return run(t, &f)
 		},

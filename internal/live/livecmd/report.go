@@ -63,8 +63,12 @@ func (g *group) saveIn(dir string) error {
 	return g.save(unusedName(dir, kind))
 }
 
-// messages describes the messages of a reduced failure. Those of a whole run are too many to help.
+// messages describes the messages of a reduced failure. Those of a whole run are too many to help,
+// unless the last ones have made a node exit.
 func (g *group) messages() []string {
+	if g.Violation.Kind == live.NodeExit && !g.Truncated {
+		return view.Messages(g.Trace)
+	}
 	minimal := g.Minimality == search.Minimal || g.Minimality == search.OneMinimal
 	if reduced := len(g.Inputs) < g.Original && g.Rates != nil; !minimal && !reduced {
 		return nil

@@ -115,7 +115,7 @@ func (s *saved) Commands() ([]string, error) {
 }
 
 func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
-	if s.trace.Violation == nil {
+	if s.trace.Violation == nil && (s.trace.Gap == "" || s.trace.Config.Simulate) {
 		return errors.New(s.file + ": the trace has no violation")
 	}
 	if o.Output != "" {
@@ -130,6 +130,13 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 	e, done, err := newEngine(ctx, out, c, s.flags, o.Jobs)
 	if err != nil {
 		return err
+	}
+	if s.trace.Violation == nil {
+		if s.trace, err = e.ConfirmStall(ctx, s.trace); s.trace.Violation == nil {
+			done()
+			return cmp.Or[error](s.excuseSlowStart(err, 0), cli.Exit(cli.Inconclusive,
+				s.file+": the run was inconclusive, and its replays show no violation"))
+		}
 	}
 	k := &keeper{file: o.Output, original: s.file}
 	result := &output{json: o.JSON, draw: o.Draw}
@@ -150,6 +157,7 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 	}
 	failure, err := e.Minimize(ctx, s.trace)
 	done()
+	err = s.excuseSlowStart(err, failure.Runs)
 	if err != nil && ctx.Err() == nil && failure.Runs == 0 {
 		return err // no replay has completed
 	}
@@ -161,6 +169,15 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 		err = cmp.Or(k.save(r.groups[0]), err)
 	}
 	return cmp.Or(result.write(s.tool, r), err)
+}
+
+// excuseSlowStart makes a slow start inconclusive if the program has started before: in the recorded
+// run, or in a number of replays.
+func (s *saved) excuseSlowStart(err error, replays int) error {
+	if search.IsSlowStart(err, s.trace.Config) && (s.flags.bin == "" || replays > 0) {
+		return cli.Exit(cli.Inconclusive, err.Error())
+	}
+	return err
 }
 
 func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept bool) error {

@@ -38,7 +38,7 @@ func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result
 		}
 		inputs = slices.Concat(faults, updates)
 		live.SortInputs(inputs)
-		t, err := e.try(ctx, c, len(inputs), e.runner(ctx, inputs), r)
+		t, err := e.try(ctx, c, o, inputs, e.runner(ctx, inputs), r)
 		if err != nil || r.decided(o) {
 			return r, err
 		}
@@ -58,7 +58,7 @@ func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result
 	}
 	if !h.opaque { // the last run was not known to be the last
 		c.Linger = true
-		_, err := e.try(ctx, c, len(inputs), e.runner(ctx, inputs), r)
+		_, err := e.try(ctx, c, o, inputs, e.runner(ctx, inputs), r)
 		return r, err
 	}
 	r.Notes = append(r.Notes, "The values are not visible in the messages. Lineage used happens-before, "+

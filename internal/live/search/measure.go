@@ -16,6 +16,7 @@ type Measurement struct {
 	exit    *live.Exit                  // the parts of the crash that all failing replays share
 	failing map[live.Mode]*live.Trace   // the least stretched replay with the violation
 	spent   map[live.Mode]time.Duration // by all replays
+	stalled *live.Trace                 // a replay with a Stall
 
 	Rates []live.Rate // best first
 	Same  *live.Trace // a replay with the recorded kind of violation
@@ -82,10 +83,30 @@ func (e *Engine) Measure(ctx context.Context, t *live.Trace) (Measurement, error
 	return e.measure(ctx, t, e.Replays)
 }
 
-// Retest is Measure for a program that may have been fixed. A fix may refuse operations during a
-// fault, but one that also refuses them without faults has only hidden the violation.
+// Retest is Measure for a program that may have been fixed. No later error discards a violation, and
+// a slow start is inconclusive.
 func (e *Engine) Retest(ctx context.Context, t *live.Trace) (Measurement, error) {
+	m, err := e.retest(ctx, t)
+	switch {
+	case m.Same != nil || m.Other != nil:
+		return m, nil
+	case IsSlowStart(err, t.Config):
+		m.Gap = err.Error()
+		return m, nil
+	}
+	return m, err
+}
+
+// retest also checks a fix. It may refuse operations during a fault, but one that also refuses them
+// without faults has only hidden the violation.
+func (e *Engine) retest(ctx context.Context, t *live.Trace) (Measurement, error) {
 	m, err := e.Measure(ctx, t)
+	if err == nil && m.stalled != nil && m.Same == nil && m.Other == nil {
+		var confirmed *live.Trace
+		if confirmed, err = e.ConfirmStall(ctx, m.stalled); confirmed.Violation != nil {
+			m.Other = confirmed
+		}
+	}
 	if err == nil && t.Violation != nil && (m.Diverged || t.Config.Exact()) {
 		err = e.reseed(ctx, t, &m)
 	}
@@ -150,6 +171,9 @@ func (m *Measurement) add(original, replay *live.Trace) {
 	default:
 		m.Gap = cmp.Or(m.Gap, replay.Gap)
 		m.passing.Add(replay.Stats)
+		if replay.Stall != nil {
+			m.stalled = replay
+		}
 	}
 }
 
@@ -167,6 +191,7 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 	m.failing = map[live.Mode]*live.Trace{}
 	m.spent = map[live.Mode]time.Duration{}
 	m.Rates = make([]live.Rate, len(modes))
+	completed := make([]int, len(modes))
 	for i, mode := range modes {
 		var script live.Script
 		if mode == live.Ordered {
@@ -195,6 +220,7 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 					return
 				}
 				m.add(t, replay)
+				completed[i]++
 				m.spent[mode] += replay.Stats.Duration
 				if reproduces(t, replay) {
 					m.Rates[i].Reproduced++
@@ -209,6 +235,12 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 		}
 	}
 	wait.Wait()
+	if failure != nil {
+		for i := range m.Rates {
+			m.Rates[i].Replays = completed[i]
+		}
+		m.Rates = slices.DeleteFunc(m.Rates, func(r live.Rate) bool { return r.Replays == 0 })
+	}
 	m.Diverged = m.Same == nil && !followed
 	slices.SortStableFunc(m.Rates, func(a, b live.Rate) int { return b.Reproduced - a.Reproduced })
 	return m, failure

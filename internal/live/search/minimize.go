@@ -61,7 +61,8 @@ func (e *Engine) Minimize(ctx context.Context, t *live.Trace) (*Failure, error) 
 }
 
 func candidateSettle(t *live.Trace) time.Duration {
-	if t.Violation.Transient && !t.Violation.Late && !t.Config.Exact() {
+	dependsOnSettle := t.Violation.Transient || t.Violation.Kind == live.NoProgress
+	if dependsOnSettle && !t.Violation.Late && !t.Config.Exact() {
 		return min(t.Config.Settle, quickSettle)
 	}
 	return t.Config.Settle

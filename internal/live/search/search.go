@@ -71,6 +71,8 @@ type Result struct {
 	Inconclusive []InconclusiveRun
 	// Exhausted reports that Lineage ran out of hypotheses, which is not a proof.
 	Exhausted bool
+
+	slowest *live.Trace // the passing run that has repeated its final reads the longest, or nil
 }
 
 // InconclusiveRun is a run that neither failed nor passed.
@@ -174,7 +176,7 @@ func (e *Engine) random(ctx context.Context, c live.Config, o Options, r *Result
 			result := started[0]
 			run, started = func(live.Config) (*live.Trace, error) { return result() }, started[1:]
 		}
-		if _, err := e.try(ctx, c, len(inputs), run, r); err != nil {
+		if _, err := e.try(ctx, c, o, inputs, run, r); err != nil {
 			return err
 		}
 	}
@@ -210,13 +212,18 @@ func (r *Result) decided(o Options) bool {
 }
 
 // try adds a run to the result.
-func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner, r *Result) (*live.Trace, error) {
-	e.say("run %d: %d inputs", r.Runs+1, inputs)
+func (e *Engine) try(
+	ctx context.Context, c live.Config, o Options, inputs []live.Input, run runner, r *Result,
+) (*live.Trace, error) {
+	e.say("run %d: %d inputs", r.Runs+1, len(inputs))
 	observed := func(*live.Trace) {}
 	if e.Observe != nil {
 		observed = e.Observe(&c)
 	}
 	t, err := run(c)
+	if slow := slowStart(err, c); slow != nil {
+		t, err = e.restart(ctx, c, inputs, slow, r.Runs > 0, o.KeepGoing)
+	}
 	if err == nil && t.Violation != nil && t.Violation.Kind == live.NoProgress {
 		// The faults are only to blame if the system works without them.
 		ops := slices.DeleteFunc(slices.Clone(t.Inputs), func(in live.Input) bool { return in.Op == nil })
@@ -227,6 +234,12 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner,
 	// Overlapping faults may keep a cluster down for a whole run. The campaign still needs a success.
 	if err == nil && t.Violation == nil && t.Stats.OK == 0 && c.Idle == 0 && !c.Simulate && !overlap(t.Inputs) {
 		t.Gap = cmp.Or(t.Gap, strings.TrimSpace("no operation succeeded\n"+t.Stats.LastError))
+	}
+	if err == nil {
+		t, err = e.checkWithoutRereading(ctx, t, c.Linger, r)
+	}
+	if err == nil && t.Stall != nil {
+		t, _ = e.ConfirmStall(ctx, t) // after an error, the run is still inconclusive
 	}
 	observed(t)
 	if err != nil {

@@ -3,6 +3,7 @@ package stdio
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"os"
 	"os/exec"
@@ -75,6 +76,9 @@ func (b *Backend) Start(i int) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
+	if useShell(cmd) {
+		fmt.Fprintf(&n.log, "molly: %s has no #! line, so sh runs it\n", cmd.Args[1])
+	}
 	n.life, n.end = context.WithCancel(b.ctx)
 	cmd.Env = append(cmd.Environ(), "MOLLY_DATA="+dir)
 	cmd.Stdout = &live.Lines{Node: i, Kind: live.Stdout, Emit: b.emitter(i)}
@@ -132,6 +136,9 @@ func (b *Backend) Pause(i int, paused bool) error {
 
 // Serialize implements live.Serializer.
 func (b *Backend) Serialize(patience time.Duration) { b.patience.Store(int64(patience)) }
+
+// Runnable implements live.ThreadMeter.
+func (b *Backend) Runnable(i int) bool { return b.nodes[i].process.Busy(nil) }
 
 // Send implements live.Backend.
 func (b *Backend) Send(i int, line []byte) error { return b.nodes[i].input.Add(line, '\n') }

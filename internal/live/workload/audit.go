@@ -54,6 +54,9 @@ type Audit struct {
 	// Linger reads again after Settle even if the first reads pass, because a late retry or an
 	// expiry can still corrupt the state.
 	Linger bool
+	// Quiet waits for Settle before the first read, because a read may itself repair a node. If the
+	// workload converges, a wrong result is then final.
+	Quiet bool
 	// Serving is the number of nodes that must complete a final read. The others may refuse.
 	Serving int
 	// Maelstrom makes a lost commit a warning, because Maelstrom's checker accepts it.
@@ -81,6 +84,8 @@ type Verdict struct {
 	Serving  int    // the nodes that have completed a final read
 	// NotServing names the other nodes.
 	NotServing []string
+	// Rereading is for how long the reads were repeated because the nodes had not converged.
+	Rereading time.Duration
 }
 
 func (v Verdict) passed() bool {
@@ -97,8 +102,15 @@ func (a Audit) Run() Verdict {
 		return v
 	}
 	reads := a.Workload.finalReads(ops)
+	if a.Quiet {
+		a.wait(deadline)
+		if !a.Workload.Converges { // a consumer polls until it has caught up
+			deadline = a.Now() + a.Settle
+		}
+	}
 	v := a.read(reads, deadline, a.giveUp())
-	if v.passed() && a.Linger {
+	rereading := v.Rereading
+	if v.passed() && a.Linger && !a.Quiet {
 		// Reads in between are cheap here, and end the wait if they show an impossible value.
 		for step := a.Settle / 5; a.Workload.Converges && step > 0 && a.Now()+step < deadline && !a.Stopped(); {
 			a.SleepUntil(a.Now() + step)
@@ -109,6 +121,7 @@ func (a Audit) Run() Verdict {
 		a.SleepUntil(deadline)
 		v = a.read(reads, deadline, a.giveUp())
 		v.Late = true
+		v.Rereading = max(v.Rereading, rereading)
 	}
 	if v.passed() {
 		v.Stalled = a.Probe(func(f string) bool {
@@ -118,6 +131,17 @@ func (a Audit) Run() Verdict {
 		})
 	}
 	return v
+}
+
+// wait sleeps until a deadline, which the nodes' backlog postpones.
+func (a Audit) wait(deadline time.Duration) {
+	for !a.Stopped() {
+		_, granted := a.backlog()
+		if a.Now() >= deadline+granted {
+			return
+		}
+		a.SleepUntil(deadline + granted)
+	}
 }
 
 func (a Audit) lacks(f string) bool { return a.Unsupported != nil && a.Unsupported(f) }
@@ -188,6 +212,7 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 	previous := "" // the transient anomaly of the previous round
 	largest := 0   // the largest output of a round with such an anomaly
 	mostDone := 0
+	first, lagged := a.Now(), false
 	a.retry(deadline, func() bool {
 		began := a.Now()
 		silent := a.round(nodes, readings, answered)
@@ -200,7 +225,7 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		}
 		v = Verdict{}
 		lost, granted := a.backlog()
-		settled := began >= converged+granted
+		settled := began >= converged+granted || (a.Quiet && a.Workload.Converges)
 		last := began >= deadline+granted
 		h := a.finalHistory(&v, nodes, readings, silent)
 		for _, node := range slices.Backward(silent) {
@@ -209,12 +234,15 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 				v.Silent, v.Stalled = node, ""
 			}
 		}
-		anomaly, undecided := a.checkHistory(&v, h, began >= converged)
+		anomaly, undecided := a.checkHistory(&v, h, began >= converged || a.Quiet)
 		if a.Workload.Converges || anomaly != nil {
 			restart(readings)
 		}
 		if anomaly == nil {
 			previous = ""
+			if lagged && a.Workload.Converges {
+				v.Rereading = began - first
+			}
 			if undecided != nil {
 				v = Verdict{Undecided: undecided}
 			}
@@ -228,7 +256,7 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		catchingUp := changing && began < converged+2*a.Settle
 		switch {
 		case anomaly.Transient && (!settled || catchingUp):
-			previous = anomaly.Text
+			previous, lagged = anomaly.Text, true
 			largest = max(largest, size)
 			return last && !settled
 		case anomaly.Transient && began < converged+lost:
