@@ -22,7 +22,7 @@ func (r *run) exited(node int, status, remark string) {
 	exit := ParseExit(status, r.backend.Stderr(node))
 	r.trace.Violation = &Violation{
 		Kind: NodeExit, Text: r.blame(node, "exited (%s)%s", status, remark), Exit: &exit,
-		Nodes: []string{r.names[node]},
+		Exited: r.names[node],
 	}
 }
 

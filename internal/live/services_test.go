@@ -55,3 +55,20 @@ func TestWeakServices(t *testing.T) {
 		}
 	}
 }
+
+func TestCASWithoutAChangeIsNoFence(t *testing.T) {
+	for seed := range uint64(20) {
+		s := NewStores(seed)
+		s.staleByType = true
+		s.handle("seq-kv", "n1", []byte(`{"type":"write","key":1,"value":0}`))
+		for i := range 5 {
+			s.handle("seq-kv", "n0", fmt.Appendf(nil, `{"type":"write","key":1,"value":%d}`, i+1))
+		}
+		s.BeStale(true)
+		s.handle("seq-kv", "n1", []byte(`{"type":"read","key":1}`))
+		answer, stale := s.handle("seq-kv", "n1", []byte(`{"type":"cas","key":1,"from":0,"to":0}`))
+		if !stale || answer["type"] != "cas_ok" {
+			t.Errorf("seed %d: got %v", seed, answer)
+		}
+	}
+}

@@ -60,12 +60,12 @@ func (s Slice) rankMessages(candidates []int, x Exchanges) []int {
 func (t *Trace) beforeExit(candidates []int) (messages []int) {
 	const latest, limit = 3, 6
 	v := t.Violation
-	if v == nil || v.Kind != NodeExit || t.Truncated {
+	if v == nil || v.Exited == "" || t.Truncated {
 		return nil
 	}
 	types := map[string]bool{}
 	for _, e := range slices.Backward(t.Events) {
-		if e.Kind != Deliver || !slices.Contains(v.Nodes, e.Node) || len(messages) == limit {
+		if e.Kind != Deliver || e.Node != v.Exited || len(messages) == limit {
 			continue
 		}
 		messageType := t.Events[e.Ref].Text

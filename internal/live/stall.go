@@ -39,7 +39,7 @@ func (r *run) findStall(v workload.Verdict) *Violation {
 	if stalled < 0 || r.stopped() {
 		return nil
 	}
-	stall := &Violation{Kind: NoProgress, Nodes: []string{r.names[stalled]}, Late: v.Late}
+	stall := &Violation{Kind: NoProgress, Late: v.Late}
 	stall.Text = r.blameAndKill(stalled, "completed no final %s within %v after the faults ended, while other "+
 		"nodes answered: it %s", r.workload.Final.F, max(r.Settle, r.Patience), problem)
 	stall.Witnesses = r.trace.unanswered(r.names[stalled])

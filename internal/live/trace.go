@@ -70,7 +70,7 @@ type Violation struct {
 	Text      string   `json:"text"`
 	Inputs    []int    `json:"inputs,omitempty"`    // the operations that witness it
 	Witnesses []int    `json:"witnesses,omitempty"` // their Invoke events, including final reads
-	Nodes     []string `json:"nodes,omitempty"`     // whose final reads are wrong, or that exited
+	Nodes     []string `json:"nodes,omitempty"`     // whose final reads are wrong
 	// Lost counts the values of a lost-value violation. Traces of earlier releases lack it, and
 	// their Nodes cover only the first value.
 	Lost int `json:"lost,omitempty"`
@@ -80,6 +80,8 @@ type Violation struct {
 	Property string `json:"property,omitempty"`
 	// Exit identifies the crash of a node-exit violation. Traces of earlier releases lack it.
 	Exit *Exit `json:"exit,omitempty"`
+	// Exited is the node of a node-exit violation. Traces of earlier releases lack it.
+	Exited string `json:"exited,omitempty"`
 	// Transient marks a failure to converge, which depends on Config.Settle.
 	Transient bool `json:"transient,omitempty"`
 	// Late marks a violation that arose while Molly waited for Config.Settle.

@@ -28,12 +28,9 @@ func (t *Trace) Leading() []Input {
 	return slices.DeleteFunc(slices.Clone(t.Inputs), func(in Input) bool { return !began[in.ID] })
 }
 
-// WitnessNodes returns the nodes with wrong final reads, except those that lack only later values.
+// WitnessNodes returns the Nodes of the violation, except those that lack only later values.
 func (t *Trace) WitnessNodes() []string {
 	v := t.Violation
-	if v.Kind == NodeExit {
-		return nil
-	}
 	if v.Lost <= 1 {
 		return v.Nodes
 	}

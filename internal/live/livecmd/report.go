@@ -66,7 +66,7 @@ func (g *group) saveIn(dir string) error {
 // messages describes the messages of a reduced failure. Those of a whole run are too many to help,
 // unless the last ones have made a node exit.
 func (g *group) messages() []string {
-	if g.Violation.Kind == live.NodeExit && !g.Truncated {
+	if g.Violation.Exited != "" && !g.Truncated {
 		return view.Messages(g.Trace)
 	}
 	minimal := g.Minimality == search.Minimal || g.Minimality == search.OneMinimal

@@ -255,7 +255,7 @@ func (s *slowFollower) Send(node int, line []byte) error {
 }
 
 func TestOtherNodesStandInForASlowOne(t *testing.T) {
-	for requests, want := range []string{"pass", "inconclusive"} {
+	for requests, want := range []string{"pass", live.NoProgress} {
 		bubble(t, want, func(t *testing.T) {
 			e, c, o := setup("lin-kv", "correct")
 			e.Open = func(ctx context.Context, c live.Config) (live.Backend, error) {
