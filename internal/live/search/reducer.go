@@ -135,7 +135,11 @@ func (r *reducer) run(inputs []live.Input, mode live.Mode, script live.Script) *
 		return nil
 	}
 	r.say("minimizing (%s): %d inputs left after %d runs", mode, len(r.best.Inputs), r.failure.Runs)
-	t, err := r.replay(r.ctx, r.best.Config, inputs, script)
+	c := r.best.Config
+	if c.Stalls && c.Settle < r.failure.Config.Settle { // a stalled node costs several timeouts
+		c.RequestTimeout = min(c.RequestTimeout, c.Settle)
+	}
+	t, err := r.replay(r.ctx, c, inputs, script)
 	if errors.As(err, new(*live.NodeError)) {
 		r.broken = true // a different problem, which other candidates may not have
 		return nil
@@ -144,6 +148,7 @@ func (r *reducer) run(inputs []live.Input, mode live.Mode, script live.Script) *
 		r.err = err
 		return nil
 	}
+	t.Config.RequestTimeout = r.best.Config.RequestTimeout
 	r.failure.Runs++
 	r.work += t.Stats.Work
 	if reproduces(r.best, t) && (r.exit == nil || r.exit.Matches(t.Violation.Exit)) {
