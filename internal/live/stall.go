@@ -80,8 +80,12 @@ func (t *Trace) unanswered(node string) []int {
 			since = slices.DeleteFunc(since, func(invocation int) bool { return invocation <= e.Ref })
 		}
 	}
-	if len(since) > 2 {
-		return []int{since[0], since[len(since)-1]}
+	if len(since) < 2 {
+		return since
 	}
-	return since
+	first, last := since[0], since[len(since)-1]
+	if t.Events[first].Input == 0 { // one final read is enough
+		return []int{last}
+	}
+	return []int{first, last}
 }
