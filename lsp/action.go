@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -17,9 +18,47 @@ const (
 // command.
 const automatic = 2
 
-// codeActions returns the quick fixes for the diagnostics in a range. If the user asked for
+// codeActions returns the actions for a range, as commands if the client supports nothing else.
+func (q *request) codeActions(p codeActionParams) (any, error) {
+	actions, err := q.actionsAt(p)
+	if err != nil || q.client.takesActionLiterals() {
+		return actions, err
+	}
+	list := []Command{}
+	for _, a := range actions {
+		switch {
+		case a.Command != nil:
+			list = append(list, Command{a.Title, a.Command.Command, a.Command.Arguments})
+		case q.client.Workspace.ApplyEdit:
+			t := target{URI: p.TextDocument.URI, Position: &a.Diagnostics[0].Range.Start, Fix: a.Title}
+			list = append(list, Command{a.Title, fixCommand, []any{t}})
+		}
+	}
+	return list, nil
+}
+
+// fix has the client apply a quick fix. It computes the edit again, because the document may have
+// changed since the fix was offered.
+func (q *request) fix(t target) (string, error) {
+	if t.Position == nil || !q.client.Workspace.ApplyEdit {
+		return "", invalid("%s needs a position, and a client that supports workspace/applyEdit", fixCommand)
+	}
+	d, err := q.document(t.URI)
+	if err != nil {
+		return "", err
+	}
+	for _, a := range q.fixes(d, Range{*t.Position, *t.Position}) {
+		if a.Title == t.Fix && a.Diagnostics[0].Range.Start == *t.Position {
+			q.ask("workspace/applyEdit", map[string]any{"label": a.Title, "edit": a.Edit})
+			return a.Title, nil
+		}
+	}
+	return "", errors.New("the fix no longer applies")
+}
+
+// actionsAt returns the quick fixes for the diagnostics in a range. If the user asked for
 // actions, it adds "why" and "why not" for the tuple at the cursor.
-func (q *request) codeActions(p codeActionParams) ([]codeAction, error) {
+func (q *request) actionsAt(p codeActionParams) ([]codeAction, error) {
 	d, err := q.document(p.TextDocument.URI)
 	if err != nil {
 		return nil, err
@@ -63,8 +102,8 @@ func (q *request) fixes(d *document, r Range) []codeAction {
 				continue
 			}
 			list = append(list, codeAction{
-				Title: fix.Title, Kind: quickFix, Diagnostics: []Diagnostic{f.shown}, IsPreferred: i == 0,
-				Edit: q.workspaceEdit(edits),
+				Title: fix.Title, Kind: quickFix, Diagnostics: []Diagnostic{f.shown}, Edit: q.workspaceEdit(edits),
+				IsPreferred: i == 0 && q.client.TextDocument.CodeAction.IsPreferredSupport,
 			})
 		}
 	}

@@ -39,9 +39,14 @@ type client struct {
 }
 
 // offeredCapabilities holds the client's capabilities.
-const offeredCapabilities = `{"textDocument": {"publishDiagnostics": {"relatedInformation": true},
-	"completion": {"completionItem": {"snippetSupport": true}}},
-	"workspace": {"codeLens": {"refreshSupport": true}, "didChangeWatchedFiles": {"dynamicRegistration": true}}`
+const offeredCapabilities = `{"textDocument": {
+	"publishDiagnostics": {"relatedInformation": true, "tagSupport": {"valueSet": [1]}, "codeDescriptionSupport": true},
+	"codeAction": {"codeActionLiteralSupport": {"codeActionKind": {"valueSet": []}}, "isPreferredSupport": true},
+	"hover": {"contentFormat": ["markdown", "plaintext"]},
+	"documentSymbol": {"hierarchicalDocumentSymbolSupport": true, "symbolKind": {"valueSet": []}},
+	"completion": {"completionItem": {"snippetSupport": true, "documentationFormat": ["markdown"]}, "completionItemKind": {"valueSet": []}}},
+	"workspace": {"applyEdit": true, "symbol": {"symbolKind": {"valueSet": []}},
+	"codeLens": {"refreshSupport": true}, "didChangeWatchedFiles": {"dynamicRegistration": true}}`
 
 // connect starts a server and an initialized client in a directory.
 func connect(t testing.TB, dir, general string) *client {

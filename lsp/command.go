@@ -25,6 +25,7 @@ const (
 	whyCommand    = "molly.why"
 	whyNotCommand = "molly.whyNot"
 	repairCommand = "molly.repair"
+	fixCommand    = "molly.fix"
 )
 
 // target is the single argument of every command. docs/internals/language-server.md lists the
@@ -35,6 +36,7 @@ type target struct {
 	Position *Position `json:"position,omitempty"`
 	Tuple    string    `json:"tuple,omitempty"`
 	Faults   *string   `json:"faults,omitempty"`
+	Fix      string    `json:"fix,omitempty"`
 	Show     bool      `json:"show,omitempty"`
 	Offer    bool      `json:"offer,omitempty"`
 }
@@ -45,6 +47,7 @@ var commands = map[string]func(*request, target) (string, error){
 	whyCommand:    (*request).why,
 	whyNotCommand: (*request).whyNot,
 	repairCommand: (*request).repair,
+	fixCommand:    (*request).fix,
 }
 
 func commandNames() []string { return slices.Sorted(maps.Keys(commands)) }

@@ -93,17 +93,19 @@ func (q *request) completion(p positionParams) ([]completionItem, error) {
 
 // add adds a completion. Those with a lower rank come first.
 func (c *completer) add(rank int, label, insert string, kind int, detail, doc string) {
+	client := &c.request.client.TextDocument.Completion
+	kind = client.CompletionItemKind.choose(kind, completeValue)
 	item := completionItem{Label: label, Kind: kind, Detail: detail, SortText: fmt.Sprintf("%d%s", rank, label)}
 	item.TextEdit = &TextEdit{c.d.text.between(c.from, c.to), insert}
 	if strings.Contains(insert, "(") && strings.HasPrefix(c.d.text.content[c.to:], "(") {
 		item.TextEdit.NewText, insert = label, label // the argument list already follows
 	}
 	if doc != "" {
-		m := markdown(doc)
+		m := client.CompletionItem.DocumentationFormat.render(doc)
 		item.Documentation = &m
 	}
 	if strings.Contains(insert, "$") {
-		if !c.request.client.TextDocument.Completion.CompletionItem.SnippetSupport {
+		if !client.CompletionItem.SnippetSupport {
 			item.TextEdit.NewText = label
 		} else {
 			item.InsertTextFormat = snippet

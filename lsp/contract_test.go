@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/base/fileuri"
+
 	"molly/internal/base/memlimit"
 )
 
@@ -16,7 +18,7 @@ func TestUNCPaths(t *testing.T) {
 		"file://server/share/a%20b.ded": "//server/share/a b.ded",
 		"file:///c:/a.ded":              "c:/a.ded",
 	} {
-		if got := slashPath(must(url.Parse(uri)), "windows"); got != path || uriOf(path) != uri {
+		if got := fileuri.SlashPath(must(url.Parse(uri)), "windows"); got != path || uriOf(path) != uri {
 			t.Errorf("%s: got path %s and URI %s", uri, got, uriOf(path))
 		}
 	}

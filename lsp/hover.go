@@ -50,7 +50,7 @@ func (q *request) hover(p positionParams) (*hover, error) {
 		return nil, nil
 	}
 	r := q.span(d.path, token)
-	return &hover{markdown(doc), &r}, nil
+	return &hover{q.client.TextDocument.Hover.ContentFormat.render(doc), &r}, nil
 }
 
 // hoverComment explains a key of a directive or an expectation.
@@ -67,7 +67,7 @@ func (q *request) hoverComment(d *document, t syntax.Token, offset int) (*hover,
 	}
 	start := t.Pos.Offset + base + from
 	r := d.text.between(start, start+to-from)
-	return &hover{markdown("`" + key + "`: " + doc), &r}, nil
+	return &hover{q.client.TextDocument.Hover.ContentFormat.render("`" + key + "`: " + doc), &r}, nil
 }
 
 // wordAround returns the bounds of the whitespace-delimited word at offset.

@@ -66,12 +66,14 @@ func (s *Server) capabilities() map[string]any {
 	if s.client.TextDocument.Rename.PrepareSupport {
 		rename = map[string]any{"prepareProvider": true}
 	}
+	var actions any = true // and these options only if it supports code action literals
+	if s.client.takesActionLiterals() {
+		actions = map[string]any{"codeActionKinds": []string{quickFix, whyKind, repairCommand}}
+	}
 	return map[string]any{
-		"positionEncoding": s.enc,
-		"textDocumentSync": map[string]any{"openClose": true, "change": 2, "save": map[string]any{"includeText": false}},
-		"codeActionProvider": map[string]any{
-			"codeActionKinds": []string{quickFix, whyKind, repairCommand},
-		},
+		"positionEncoding":           s.enc,
+		"textDocumentSync":           map[string]any{"openClose": true, "change": 2, "save": map[string]any{"includeText": false}},
+		"codeActionProvider":         actions,
 		"codeLensProvider":           map[string]any{"resolveProvider": false},
 		"completionProvider":         map[string]any{"triggerCharacters": []string{"@", "\"", "(", ",", "=", ":"}},
 		"definitionProvider":         true,

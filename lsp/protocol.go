@@ -31,39 +31,6 @@ type initializeParams struct {
 	Capabilities clientCapabilities `json:"capabilities"`
 }
 
-type clientCapabilities struct {
-	General struct {
-		PositionEncodings []Encoding `json:"positionEncodings"`
-	} `json:"general"`
-	Window struct {
-		WorkDoneProgress bool `json:"workDoneProgress"`
-	} `json:"window"`
-	Workspace struct {
-		CodeLens struct {
-			RefreshSupport bool `json:"refreshSupport"`
-		} `json:"codeLens"`
-		DidChangeWatchedFiles struct {
-			DynamicRegistration bool `json:"dynamicRegistration"`
-		} `json:"didChangeWatchedFiles"`
-		WorkspaceEdit struct {
-			DocumentChanges bool `json:"documentChanges"`
-		} `json:"workspaceEdit"`
-	} `json:"workspace"`
-	TextDocument struct {
-		Completion struct {
-			CompletionItem struct {
-				SnippetSupport bool `json:"snippetSupport"`
-			} `json:"completionItem"`
-		} `json:"completion"`
-		Rename struct {
-			PrepareSupport bool `json:"prepareSupport"`
-		} `json:"rename"`
-		PublishDiagnostics struct {
-			RelatedInformation bool `json:"relatedInformation"`
-		} `json:"publishDiagnostics"`
-	} `json:"textDocument"`
-}
-
 type textDocumentIdentifier struct {
 	URI string `json:"uri"`
 }
@@ -210,8 +177,6 @@ type markupContent struct {
 	Kind  string `json:"kind"`
 	Value string `json:"value"`
 }
-
-func markdown(text string) markupContent { return markupContent{"markdown", text} }
 
 type hover struct {
 	Contents markupContent `json:"contents"`

@@ -176,7 +176,8 @@ func (n *snapshot) fileOf(at datalog.Position, root string) string {
 // toProtocol converts a diagnostic to its protocol form.
 func (n *snapshot) toProtocol(s *Server, file string, d dedalus.Diagnostic, root string) Diagnostic {
 	shown := Diagnostic{Range: n.rangeOf(s, file, d.Pos, d.Width), Severity: severityError, Code: d.Code, Source: "molly", Message: d.Message}
-	if _, known := dedalus.CodeNamed(d.Code); known && s.options.Docs != "" {
+	linksCodes := s.options.Docs != "" && s.client.TextDocument.PublishDiagnostics.CodeDescriptionSupport
+	if _, known := dedalus.CodeNamed(d.Code); known && linksCodes {
 		shown.CodeDescription = &codeDescription{s.options.Docs + "lint.md#" + d.Code}
 	}
 	switch d.Severity {
@@ -185,7 +186,7 @@ func (n *snapshot) toProtocol(s *Server, file string, d dedalus.Diagnostic, root
 	case dedalus.Info:
 		shown.Severity = severityInfo
 	}
-	if d.Code == "unread" || d.Code == "single-use" {
+	if s.client.takesTags() && (d.Code == "unread" || d.Code == "single-use") {
 		shown.Tags = []int{tagUnnecessary}
 	}
 	var more strings.Builder

@@ -40,7 +40,7 @@ func (q *request) repair(t target) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if t.Offer && len(r.Suggestions) > 0 {
+	if t.Offer && q.client.Workspace.ApplyEdit && len(r.Suggestions) > 0 {
 		q.spawn(func() { q.offer(d, r.Suggestions) })
 	}
 	var b bytes.Buffer

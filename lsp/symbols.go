@@ -17,6 +17,7 @@ const (
 	symbolProperty = 7
 	symbolEnum     = 10
 	symbolKey      = 20
+	symbolField    = 8
 )
 
 type documentSymbol struct {
@@ -27,12 +28,25 @@ type documentSymbol struct {
 	SelectionRange Range  `json:"selectionRange"`
 }
 
-// documentSymbols lists the clauses of a document.
-func (q *request) documentSymbols(p documentParams) ([]documentSymbol, error) {
+// documentSymbols lists the clauses of a document, in the form that the client supports.
+func (q *request) documentSymbols(p documentParams) (any, error) {
 	d, err := q.document(p.TextDocument.URI)
 	if err != nil {
 		return nil, err
 	}
+	list := q.clauseSymbols(d)
+	if q.client.TextDocument.DocumentSymbol.Hierarchical {
+		return list, nil
+	}
+	flat := []workspaceSymbol{}
+	for _, s := range list {
+		flat = append(flat, workspaceSymbol{Name: s.Name, Kind: s.Kind, Location: Location{d.uri, s.Range}})
+	}
+	return flat, nil
+}
+
+func (q *request) clauseSymbols(d *document) []documentSymbol {
+	kinds := q.client.TextDocument.DocumentSymbol.SymbolKind
 	list := []documentSymbol{}
 	_, base := d.text.body()
 	f := q.syntax(d.path)
@@ -40,12 +54,12 @@ func (q *request) documentSymbols(p documentParams) ([]documentSymbol, error) {
 		last := f.Tokens[c.Last-1]
 		for _, e := range entriesOf(c) {
 			list = append(list, documentSymbol{
-				Name: e.name, Detail: e.detail, Kind: e.kind, SelectionRange: q.span(d.path, e.selected),
+				Name: e.name, Detail: e.detail, Kind: e.kindFor(kinds), SelectionRange: q.span(d.path, e.selected),
 				Range: d.text.between(f.Tokens[c.First].Pos.Offset+base, last.Pos.Offset+len(last.Value)+base),
 			})
 		}
 	}
-	return list, nil
+	return list
 }
 
 // entry is a line of the outline.
@@ -53,6 +67,14 @@ type entry struct {
 	name, detail string
 	kind         int
 	selected     syntax.Token
+}
+
+// kindFor returns the entry's kind, or the closest one that a client knows.
+func (e entry) kindFor(known kindSet) int {
+	if e.kind == symbolEvent {
+		return known.choose(e.kind, symbolFunction)
+	}
+	return known.choose(e.kind, symbolField)
 }
 
 // entriesOf returns the entry of a declaration, or an entry for each head of a fact or rule.
@@ -109,6 +131,7 @@ type workspaceSymbolParams struct {
 	Query string `json:"query"`
 }
 
+// workspaceSymbol also has the form of a SymbolInformation.
 type workspaceSymbol struct {
 	Name          string   `json:"name"`
 	Kind          int      `json:"kind"`
@@ -136,7 +159,8 @@ func (q *request) workspaceSymbols(p workspaceSymbolParams) ([]workspaceSymbol, 
 				if e.kind == symbolFile || !fuzzyMatch(e.selected.Value, p.Query) {
 					continue
 				}
-				list = append(list, workspaceSymbol{e.name, e.kind, Location{q.uri(file), q.span(file, e.selected)}, ""})
+				kind := e.kindFor(q.client.Workspace.Symbol.SymbolKind)
+				list = append(list, workspaceSymbol{e.name, kind, Location{q.uri(file), q.span(file, e.selected)}, ""})
 				if len(list) == maxSymbols {
 					return list, nil
 				}

@@ -3,15 +3,16 @@ package lsp
 import (
 	"net/url"
 	"path/filepath"
-	"runtime"
 	"strings"
+
+	"molly/internal/base/fileuri"
 )
 
 // pathOf returns the canonical path that identifies the file at a URI. A document that is not a
 // file, such as an unsaved buffer, gets a made-up path.
 func pathOf(uri string) string {
-	u, err := url.Parse(uri)
-	if err != nil || u.Scheme != "file" {
+	path, ok := fileuri.Path(uri)
+	if !ok {
 		return realPath(strings.Map(func(r rune) rune {
 			if r == '/' || r == '\\' || r == 0 {
 				return '_'
@@ -19,18 +20,7 @@ func pathOf(uri string) string {
 			return r
 		}, uri))
 	}
-	return realPath(filepath.FromSlash(slashPath(u, runtime.GOOS)))
-}
-
-// slashPath returns the path of a file URI on an operating system, as //host/share/… if it is remote.
-func slashPath(u *url.URL, goos string) string {
-	switch {
-	case u.Host != "" && !strings.EqualFold(u.Host, "localhost"):
-		return "//" + u.Host + u.Path
-	case goos == "windows" && !strings.HasPrefix(u.Path, "//"):
-		return strings.TrimPrefix(u.Path, "/")
-	}
-	return u.Path
+	return realPath(path)
 }
 
 // realPath makes a path absolute and, if the file exists, resolves symbolic links.
