@@ -38,6 +38,9 @@ type Sources struct {
 	// Overlay replaces the contents of files, such as with an editor's unsaved buffers. The keys
 	// are absolute paths with symbolic links resolved.
 	Overlay map[string]string
+	// Open, if set, is called instead of [os.Open] by [Sources.Load], for example to confine a program
+	// and its includes to some directories.
+	Open func(name string) (fs.File, error)
 	// Syntax, if set, is called instead of [syntax.Parse], for example to cache its results.
 	Syntax func(name, text string) *syntax.File
 	// FS, if set, replaces both the disk and the bundled protocols.
@@ -106,7 +109,7 @@ func (s Sources) Load(ctx context.Context, files ...string) (*Program, error) {
 }
 
 func (s Sources) loader(ctx context.Context) (dedalus.Loader, error) {
-	l := dedalus.Loader{Context: ctx, IncludeDirs: s.Include, Stdin: s.Stdin, Overlay: s.Overlay, Syntax: s.Syntax, Library: protocols.Library(), Constants: map[string]string{}}
+	l := dedalus.Loader{Context: ctx, IncludeDirs: s.Include, Stdin: s.Stdin, Overlay: s.Overlay, Open: s.Open, Syntax: s.Syntax, Library: protocols.Library(), Constants: map[string]string{}}
 	if s.FS != nil {
 		l.Library = s.FS
 	}

@@ -64,13 +64,29 @@ func (f fileRef) real() string {
 	return p
 }
 
-func (f fileRef) read() (string, error) {
+// open opens a file or directory on disk.
+func (l *Loader) open(name string) (fs.File, error) {
+	if l.Open != nil {
+		return l.Open(name)
+	}
+	return os.Open(name)
+}
+
+// diskFS is like [os.DirFS], but opens files through a loader.
+type diskFS struct {
+	loader *Loader
+	dir    string
+}
+
+func (d diskFS) Open(name string) (fs.File, error) { return d.loader.open(filepath.Join(d.dir, name)) }
+
+func (l *Loader) read(f fileRef) (string, error) {
 	var file fs.File
 	var err error
 	if f.library != nil {
 		file, err = f.library.Open(f.path)
 	} else {
-		file, err = os.Open(f.path)
+		file, err = l.open(f.path)
 	}
 	if err != nil {
 		return "", err
@@ -92,7 +108,7 @@ func (l *Loader) text(f fileRef) (string, error) {
 	if f.library == nil {
 		readlog.Note(l.Context, f.path)
 	}
-	return f.read()
+	return l.read(f)
 }
 
 var errIsDirectory = errors.New("it is a directory")

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -17,12 +16,12 @@ import (
 // similar name on disk or in the library.
 func (ld *loading) fileHint(name string, err error) string {
 	if errors.Is(err, errIsDirectory) {
-		if list := programsIn(os.DirFS(name), "."); len(list) > 0 {
+		if list := programsIn(diskFS{&ld.loader, name}, "."); len(list) > 0 {
 			return "name a file in it: " + listed(filepath.ToSlash(filepath.Clean(name)), list, "")
 		}
 	}
 	if absent(err) {
-		if near := nearby(name); near != "" {
+		if near := ld.nearby(name); near != "" {
 			return "did you mean " + near + "?"
 		}
 	}
@@ -77,13 +76,14 @@ func (ld *loading) libraryHint(name string, guess bool) string {
 }
 
 // nearby suggests a file with a similar name in the same directory on disk.
-func nearby(name string) string {
-	if _, err := os.Stat(name + ".ded"); err == nil {
+func (ld *loading) nearby(name string) string {
+	dir, base := filepath.Split(name)
+	disk := diskFS{&ld.loader, dir}
+	if _, err := fs.Stat(disk, base+".ded"); err == nil {
 		return name + ".ded"
 	}
-	dir, base := filepath.Split(name)
 	var names []string
-	for _, n := range programsIn(os.DirFS(filepath.Clean(dir)), ".") {
+	for _, n := range programsIn(disk, ".") {
 		names = append(names, strings.TrimSuffix(n, ".ded"))
 	}
 	near := nearest.Word(strings.TrimSuffix(base, ".ded"), names)

@@ -113,7 +113,7 @@ func (ld *loading) bundled(name string) (f fileRef, text string, ok bool) {
 	}
 	for _, candidate := range []string{name, name + ".ded"} {
 		f := fileRef{path: filepath.ToSlash(filepath.Clean(candidate)), library: ld.loader.Library}
-		if text, err := f.read(); err == nil {
+		if text, err := ld.loader.read(f); err == nil {
 			return f, text, true
 		}
 	}

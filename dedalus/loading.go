@@ -28,6 +28,9 @@ type Loader struct {
 	// Overlay replaces the contents of files, such as with an editor's unsaved buffers. The keys
 	// are absolute paths with symbolic links resolved. The files need not exist.
 	Overlay map[string]string
+	// Open, if set, is called instead of [os.Open] for every file and directory on disk, for example
+	// to confine the loader to some directories.
+	Open func(name string) (fs.File, error)
 	// Syntax, if set, is called instead of [syntax.Parse], for example to cache its results. If it
 	// returns nil, the loader parses the text itself.
 	Syntax func(name, text string) *syntax.File

@@ -133,6 +133,7 @@ func TestSession(t *testing.T) {
 func TestFiles(t *testing.T) {
 	s := session(t, bounded, nil)
 	folder := t.TempDir()
+	t.Chdir(folder)
 	for name, text := range map[string]string{"ping.ded": ping, "more.ded": "include \"ping.ded\";\nconst Who = \"b\";\nask(\"a\", Who, \"pong\")@1;\n"} {
 		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o666); err != nil {
 			t.Fatal(err)

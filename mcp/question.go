@@ -17,9 +17,14 @@ import (
 // source selects the program of a tool call.
 type source struct {
 	Program string   `json:"program,omitempty" jsonschema:"Dedalus source text, which can include only bundled protocols; set either program or files"`
-	Files   []string `json:"files,omitempty" jsonschema:"paths of .ded files or names of bundled protocols, such as delivery/ack, loaded as one program; set either program or files"`
+	Files   []string `json:"files,omitempty" jsonschema:"paths of .ded files below the client's roots (without roots, the server's working directory), or names of bundled protocols, such as delivery/ack, loaded as one program; set either program or files"`
 	Define  []string `json:"define,omitempty" jsonschema:"overrides of the constants of the program and its includes, as NAME=VALUE, and role overrides, such as 'role writer=w1,w2'"`
+
+	readable boundary // set by the server, if there are files
 }
+
+// origin returns the source that an input embeds.
+func (s *source) origin() *source { return s }
 
 // inlineName is the file name of a program that is passed as text.
 const inlineName = "program.ded"
@@ -36,7 +41,7 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 	case s.Program != "":
 		return molly.Sources{Define: s.Define}.Parse(ctx, inlineName, s.Program)
 	}
-	return molly.Sources{Define: s.Define}.Load(ctx, s.Files...)
+	return molly.Sources{Define: s.Define, Open: s.readable.open}.Load(ctx, s.Files...)
 }
 
 // spec is the failure model. Omitted fields come from the program's directive.

@@ -92,6 +92,12 @@ func add[In any](s *sdk.Server, w *worker, name, title, description string, time
 			}
 		}()
 		arrival := time.Now()
+		if input, ok := any(&in).(interface{ origin() *source }); ok && len(input.origin().Files) > 0 {
+			if request := requestRoots(call); request != nil {
+				return request, nil, nil
+			}
+			input.origin().readable = boundaryOf(ctx, call)
+		}
 		select {
 		case w.slots <- struct{}{}:
 			defer func() { <-w.slots }()

@@ -67,7 +67,7 @@ var frontEnds = map[string]func(t *testing.T, file string) string{
 	"MCP": func(_ *testing.T, file string) string {
 		const requests = `{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"2025-06-18"}}
 {"jsonrpc":"2.0","method":"notifications/initialized"}
-{"jsonrpc":"2.0","id":2,"method":"tools/call","params":{"name":"verify","arguments":{"files":[%q]}}}
+{"jsonrpc":"2.0","id":2,"method":"tools/call","params":{"name":"verify","arguments":{"files":[%q]},"inputResponses":{"roots":{"roots":[{"uri":"file:///"}]}}}}
 `
 		_, out := standardOutput(fmt.Sprintf(requests, file), "mcp")
 		_, response, _ := strings.Cut(out, "\n")

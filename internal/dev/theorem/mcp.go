@@ -41,10 +41,12 @@ func toolArguments(args []string) (arguments object, selected []string) {
 func (t *trial) readMCP(a answer) {
 	tool := a.args[0]
 	arguments, selected := toolArguments(a.args)
+	roots := object{"roots": []object{{"uri": "file:///"}}} // the spec is not in the working directory
+	call := object{"name": tool, "arguments": arguments, "inputResponses": object{"roots": roots}}
 	requests := []string{
 		encode(object{"id": 1, "method": "initialize", "params": object{"protocolVersion": "2025-06-18"}}),
 		encode(object{"method": "notifications/initialized"}),
-		encode(object{"id": 2, "method": "tools/call", "params": object{"name": tool, "arguments": arguments}}),
+		encode(object{"id": 2, "method": "tools/call", "params": call}),
 	}
 	r := t.invoke(strings.Join(requests, "\n")+"\n", repeatFactor*a.units, "mcp")
 	if r.timedOut {
