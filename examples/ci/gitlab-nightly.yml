@@ -1,7 +1,7 @@
 replay:
   extends: .molly
   script:
-    - molly replay corpus --timeout-each 60s --junit replay.xml
+    - molly replay corpus --exec --timeout-each 60s --junit replay.xml
   artifacts:
     when: always
     reports:

@@ -29,14 +29,14 @@ jobs:
           go build -C .molly -o "$RUNNER_TEMP/bin/" ./cmd/molly
           echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
       - name: Replay
-        run: molly replay corpus --timeout-each 60s --format github --junit replay.xml
+        run: molly replay corpus --exec --timeout-each 60s --format github --junit replay.xml
       - name: Search
         run: molly fuzz specs/ack.ded --time 20m --until 0 --seed "$GITHUB_RUN_ID" --save found --junit fuzz.xml --format sarif > fuzz.sarif
       - name: Minimize
         if: failure()
         run: |
           for trace in found/*.trace; do
-            molly minimize "$trace" -o "found/short-$(basename "$trace")" --timeout 5m || true
+            molly minimize "$trace" --exec -o "found/short-$(basename "$trace")" --timeout 5m || true
           done
       - uses: actions/upload-artifact@v6
         if: always()

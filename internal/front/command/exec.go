@@ -19,8 +19,8 @@ import (
 )
 
 const execHelp = `A trace records its target; target flags on the command line take precedence. If the trace names
-commands to start or an address to listen on, they are printed first, and on a terminal you are
-asked to confirm. --exec skips the prompt. Use --no-exec for traces that you do not trust.`
+commands to start or an address to listen on, they are printed first. They start only with --exec,
+or if you confirm them on a terminal; otherwise the exit code is 2.`
 
 const executesAnnotation = "command.executes"
 
@@ -34,17 +34,15 @@ func Executes(flags *pflag.FlagSet, names ...string) {
 	}
 }
 
-// ExecPolicy decides whether the commands in a trace header may start.
-type ExecPolicy struct {
-	allow, deny bool
-	explicit    bool // the user does not expect execution, so only --exec permits it
-}
+// ExecPolicy decides whether the commands in a stored file may start. The zero value asks on a
+// terminal, and refuses otherwise.
+type ExecPolicy struct{ allow, deny bool }
 
 // Register adds --exec and --no-exec.
 func (p *ExecPolicy) Register(c *cobra.Command) {
 	c.Flags().BoolVar(&p.allow, "exec", false, "start the commands that a trace names without asking")
 	c.Flags().BoolVar(&p.deny, "no-exec", false,
-		"refuse traces that start commands or listen on an address; overrides --exec")
+		"refuse the commands that a trace names without asking; overrides --exec")
 	usage.Flags(c, "Commands in traces", "exec", "no-exec")
 }
 
@@ -64,7 +62,18 @@ func (s *Set) launches(all Settings) (list []string) {
 	return list
 }
 
-// authorize prints the launches and returns an error unless they may start.
+// debugHint returns the command that debugs a trace that was just saved with these header options.
+// The user has already run the trace's commands, so the hint includes the consent.
+func (s *Set) debugHint(file string, options []string) string {
+	hint := s.Name + " debug --open " + shell.Quote(file)
+	if recorded, err := s.merge(options, nil); err == nil && len(s.launches(recorded)) > 0 {
+		hint += " --exec"
+	}
+	return hint
+}
+
+// authorize prints the launches and returns an error unless they may start. Every command that
+// takes a target from a stored file asks it first.
 func (s *Set) authorize(launches []string, p ExecPolicy) error {
 	if len(launches) == 0 {
 		return nil
@@ -75,10 +84,8 @@ func (s *Set) authorize(launches []string, p ExecPolicy) error {
 		return errors.New("--no-exec forbids starting the recorded commands")
 	case p.allow:
 		return nil
-	case p.explicit:
-		return errors.New("this output needs node states, so it must start the recorded commands; pass --exec if you trust them")
 	case !s.interactive():
-		return nil
+		return errors.New("the recorded commands were not started; pass --exec if you trust them")
 	}
 	fmt.Fprint(s.Stderr, "Continue? [y/N] ")
 	answer, err := bufio.NewReader(s.Stdin).ReadString('\n')

@@ -269,13 +269,13 @@ func (s Subject) fewest(ctx context.Context, x *Explore, out *Explored) error {
 	return cmp.Or(unsaved, err)
 }
 
-// Hint returns advice on using the saved trace, or "".
-func (x *Explore) Hint(program string, r *Explored) string {
+// exploreHint returns advice on using the saved trace, or "".
+func (s *Set) exploreHint(x *Explore, r *Explored) string {
 	if r.Trace == nil && r.Undecided != nil && x.Output != "" {
 		return "saved " + x.Output + "\n"
 	}
 	if r.Trace == nil {
 		return ""
 	}
-	return hint(program, x.Output)
+	return s.savedHint(x.Output, r.Trace)
 }

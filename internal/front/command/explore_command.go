@@ -80,7 +80,7 @@ func (s *Set) printExplore(x *Explore, r *Explored) (err error) {
 	}
 	if s.Output.IsText() {
 		err = r.Text(&s.Out)
-		s.Out.WriteString(x.Hint(s.Name, r))
+		s.Out.WriteString(s.exploreHint(x, r))
 	}
 	if s.Output.Format >= cli.SARIF && r.Trace != nil {
 		s.reportViolation(x.Output, r.Trace)

@@ -118,14 +118,10 @@ func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*re
 	return r, err
 }
 
-// Hint returns advice on using the saved trace, or "".
-func (m *Minimize) Hint(program string) string { return hint(program, m.Output) }
-
-// hint returns the command that debugs a saved trace, or "" if file is empty.
-func hint(program, file string) string {
+// savedHint returns advice on using a trace that was saved to file, or "" if file is empty.
+func (s *Set) savedHint(file string, t *trace.Trace) string {
 	if file == "" {
 		return ""
 	}
-	file = shell.Quote(file)
-	return fmt.Sprintf("\nSaved to %s. To debug it: %s debug --open %s\n", file, program, file)
+	return fmt.Sprintf("\nSaved to %s. To debug it: %s\n", shell.Quote(file), s.debugHint(file, t.Options))
 }

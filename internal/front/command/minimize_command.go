@@ -97,6 +97,6 @@ func (s *Set) printMinimize(f *minimizeFlags, file string, r *reduce.Result) err
 		return cmp.Or(nodejson.Encode(&s.Out, nodejson.NewMinimize(file, f.Output, r)), undrawn)
 	}
 	err := r.Text(&s.Out)
-	s.Out.WriteString(f.Hint(s.Name))
+	s.Out.WriteString(s.savedHint(f.Output, r.Trace))
 	return cmp.Or(err, undrawn)
 }

@@ -74,7 +74,7 @@ func (s *Set) runPerf(f *perfFlags, t *Target, o perf.Options, engine perfEngine
 		err = cmp.Or(err, nodejson.Encode(&s.Out, nodejson.NewPerf(t.Words, r, files, time.Since(begin))))
 	} else {
 		s.Printf("%s", perfview.Text(r))
-		s.printPerfFiles(f, r, files)
+		s.printPerfFiles(f, t, r, files)
 	}
 	return cmp.Or(err, perfOutcome(r, stopped))
 }

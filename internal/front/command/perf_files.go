@@ -10,7 +10,6 @@ import (
 
 	"molly/explore/perf"
 	"molly/internal/base/atomicfile"
-	"molly/internal/base/shell"
 	"molly/internal/front/render/perfview"
 	"molly/viz/scene"
 	"molly/viz/svg"
@@ -95,11 +94,9 @@ func (s *Set) writePerfPage(path string, f *perfFlags, t *Target, r *perf.Result
 		}
 	}
 	title := cmp.Or(strings.Join(t.Words, " "), t.System.Name)
-	debug := func(name string) string { return s.debugHint(f.path(name)) }
+	debug := func(name string) string { return s.debugHint(f.path(name), t.Words) }
 	return atomicfile.Write(path, perfview.Page(title, r, plots, debug))
 }
-
-func (s *Set) debugHint(path string) string { return s.Name + " debug --open " + shell.Quote(path) }
 
 func (s *Set) drawPerf(f *perfFlags, r *perf.Result) error {
 	if !f.draw.Requested() {
@@ -114,12 +111,12 @@ func (s *Set) drawPerf(f *perfFlags, r *perf.Result) error {
 	return nil
 }
 
-func (s *Set) printPerfFiles(f *perfFlags, r *perf.Result, files []string) {
+func (s *Set) printPerfFiles(f *perfFlags, t *Target, r *perf.Result, files []string) {
 	if len(files) == 0 {
 		return
 	}
 	s.Printf("\nWrote %s\n", strings.Join(files, ", "))
 	if r.Slow != nil && f.directory() != "" {
-		s.Printf("Inspect the run with: %s\n", s.debugHint(f.path("slow.trace")))
+		s.Printf("Inspect the run with: %s\n", s.debugHint(f.path("slow.trace"), t.Words))
 	}
 }

@@ -87,7 +87,6 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 	var mismatch error
 	var changes [][]string
 	if f.check || f.as == "itf" || f.states {
-		f.exec.explicit = !f.check
 		t, err := s.openRecorded(file, tr, args, f.exec)
 		if err != nil {
 			return err

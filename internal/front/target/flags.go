@@ -40,7 +40,7 @@ func (f *flags) register(set *pflag.FlagSet) {
 		"enable a sample's `bug`; an unknown name lists them (repeatable)")
 	set.StringArrayVar(&o.Processes, "process", nil,
 		"run a node as a process: `NAME=COMMAND` (repeatable; docs/nodes.md)")
-	set.StringVar(&o.Listen, "listen", "", "wait on `address` for the processes in --nodes to register")
+	set.StringVar(&o.Listen, "listen", "", "wait on `address` (a port alone: loopback) for --nodes to register")
 	set.BoolVar(&o.AllowExit, "allow-exit", false,
 		"treat a process that exits or breaks the protocol as crashed, not as a violation")
 	set.IntVar(&o.edition, editionFlag, 0, "the edition of a bundled spec, in trace headers")

@@ -229,7 +229,7 @@ func listen(ctx context.Context, o Options, limits process.Limits) (*command.Tar
 	if len(o.Nodes) == 0 {
 		return nil, errors.New("--listen needs the names of the nodes that will register: --nodes a,b,c")
 	}
-	l, err := net.Listen("tcp", o.Listen)
+	l, err := net.Listen("tcp", listenAddress(o.Listen))
 	if err != nil {
 		return nil, fmt.Errorf("--listen %s: %w", o.Listen, err)
 	}
@@ -241,6 +241,15 @@ func listen(ctx context.Context, o Options, limits process.Limits) (*command.Tar
 		return nil, err
 	}
 	return untilDone(ctx, s, done), nil
+}
+
+// listenAddress completes PORT or :PORT with the loopback address, because whoever connects can
+// register as a node.
+func listenAddress(address string) string {
+	if port := strings.TrimPrefix(address, ":"); !strings.ContainsAny(port, ":.") {
+		return net.JoinHostPort("127.0.0.1", port)
+	}
+	return address
 }
 
 // untilDone returns a target whose processes are killed when a context ends, even during a step.

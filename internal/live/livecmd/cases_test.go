@@ -58,12 +58,12 @@ func TestMaelstromStore(t *testing.T) {
 	contains("results.edn", ":stable-latencies {0 ", ":msgs-per-op 0", ":valid? true")
 	contains("latency.svg", "latency (ms)")
 	contains("messages.svg", "broadcast 0")
-	expect(t, "replay store/latest/run.live --replays 1", 0, "no violation, as recorded")
+	expect(t, "replay store/latest/run.live --replays 1 --exec", 0, "no violation, as recorded")
 
 	expect(t, test+"-w echo -n x --nodes y --test-count 3 --bin SELF node echo wrong", 1,
 		"2 nodes: 1 run", "Witnesses:", "molly minimize store")
 	contains("results.edn", ":valid? false")
-	expect(t, "minimize store/latest/run.live --replays 1", 0, "to 1 in")
+	expect(t, "minimize store/latest/run.live --replays 1 --exec", 0, "to 1 in")
 
 	expect(t, test+"-w echo --node-count 1 --nodes a,b --bin SELF bad exit", 2, "n0 exited")
 	contains("node-logs/n0.log", "last words")

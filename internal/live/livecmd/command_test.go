@@ -16,8 +16,9 @@ func TestWorkflow(t *testing.T) {
 	expect(t, patient+"-w echo --node-count 1 --nemesis none --bin 'SELF node echo wrong' --no-minimize --save found", 1,
 		"wrong-echo: ", "Reproduced in 1 of 1 ordered and 1 of 1 wall-clock replays")
 	expect(t, "minimize found/wrong-echo-1.live --no-exec", 2, "--no-exec forbids")
+	expect(t, "minimize found/wrong-echo-1.live", 2, "pass --exec")
 	expect(t, "minimize found/wrong-echo-1.live --exhaust 5", 2, "--exhaust does not apply")
-	expect(t, "minimize found/wrong-echo-1.live --replays 1 -o small.live", 0, "from 10 inputs to 1")
+	expect(t, "minimize found/wrong-echo-1.live --replays 1 -o small.live --exec", 0, "from 10 inputs to 1")
 	expect(t, "minimize small.live --bin 'SELF bad mute' --init-timeout 20ms", 2, "did not answer init within 20ms")
 	expect(t, "trace small.live", 0, "n0: echo", "final reads")
 	expect(t, "trace small.live -o - --format svg", 0, "<svg")
@@ -26,13 +27,13 @@ func TestWorkflow(t *testing.T) {
 
 	const replay, fixed = "replay --replays 1 ", " --bin 'SELF node echo correct'"
 	expect(t, replay+". --no-exec", 2, "2 unreadable")
-	expect(t, replay+"small.live --format sarif --junit report.xml", 1, "reproduced in 1 of 1")
+	expect(t, replay+"small.live --format sarif --junit report.xml --exec", 1, "reproduced in 1 of 1")
 	if report, _ := os.ReadFile("report.xml"); !bytes.Contains(report, []byte("<failure")) {
 		t.Errorf("JUnit report: %s", report)
 	}
 	expect(t, replay+"small.live --no-exec"+fixed, 0, "no longer occurs")
 	expect(t, "minimize small.live --replays 1"+fixed, 3, "Not replayable")
-	expect(t, replay+"small.live --accept", 0, "accepted")
+	expect(t, replay+"small.live --accept --exec", 0, "accepted")
 	expect(t, replay+"small.live --json"+fixed, 1, `"status":"gone"`)
 
 	text, _ := os.ReadFile("small.live")

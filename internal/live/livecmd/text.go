@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"molly/internal/base/numeral"
-	"molly/internal/base/shell"
 	"molly/internal/front/cli"
 	"molly/internal/front/render/nodejson"
 	"molly/internal/live"
@@ -112,7 +111,7 @@ func printInconclusive(t *cli.Tool, r *report, s *nodejson.LiveSearch) {
 	}
 	switch file := cmp.Or(g.file, g.stored); {
 	case file != "":
-		t.Printf("Replay seed %d with: %s replay %s\n", g.Config.Seed, t.Name, shell.Quote(file))
+		t.Printf("Replay seed %d with: %s replay %s\n", g.Config.Seed, t.Name, savedArguments(file, g.Config))
 	case g.Config.Exact() && r.strategy == "random":
 		t.Printf("To keep the trace of seed %d, add --seed %[1]d --runs 1 --save DIR.\n", g.Config.Seed)
 	default: // the seed alone does not repeat the run
@@ -223,9 +222,9 @@ func printFailure(t *cli.Tool, g *group) {
 		t.Printf("\nReproduced in %s.\n", view.Rates(g.Rates))
 	}
 	if g.stored != "" && g.Rates == nil {
-		t.Printf("Minimize it with: %s minimize %s\n", t.Name, shell.Quote(g.stored))
+		t.Printf("Minimize it with: %s minimize %s\n", t.Name, savedArguments(g.stored, g.Config))
 	}
 	if g.file != "" {
-		t.Printf("Replay it with: %s replay %s\n", t.Name, shell.Quote(g.file))
+		t.Printf("Replay it with: %s replay %s\n", t.Name, savedArguments(g.file, g.Config))
 	}
 }

@@ -89,7 +89,23 @@ func (s *saved) Steps() (witnesses, related []int)             { return view.Ste
 func (s *saved) Playback() (*node.System, *trace.Trace, error) { return view.Playback(s.trace) }
 
 func (s *saved) Commands() ([]string, error) {
-	c := s.trace.Config
+	if s.flags.bin != "" && s.trace.Config.Cluster == "" {
+		return nil, nil
+	}
+	return hostCommands(s.trace.Config)
+}
+
+// savedArguments returns the arguments that rerun a trace that was just saved, with the consent to
+// its commands if it has any.
+func savedArguments(file string, c live.Config) string {
+	if commands, _ := hostCommands(c); c.Exact() && len(commands) == 0 { // merge may lack the cluster file
+		return shell.Quote(file)
+	}
+	return shell.Quote(file) + " --exec"
+}
+
+// hostCommands returns the command lines that a run starts outside the simulator.
+func hostCommands(c live.Config) ([]string, error) {
 	if c.Cluster != "" {
 		file, err := cluster.Load(c.Cluster)
 		if err != nil {
@@ -104,7 +120,7 @@ func (s *saved) Commands() ([]string, error) {
 		}
 		return commands, nil
 	}
-	if s.flags.bin != "" {
+	if c.Exact() { // the module has no access to the host
 		return nil, nil
 	}
 	var words []string
