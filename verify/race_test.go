@@ -325,7 +325,7 @@ func TestRaceIsDeterministic(t *testing.T) {
 		never("out of range") :- phase(_, P), P > 4;`
 	for winner, source := range map[verify.Strategy]string{
 		verify.Symbolic: "// molly: eot=12 eff=12 crashes=0 nodes=a,b,c" + broadcast,
-		verify.IC3:      "// molly: eot=4000 eff=3999 crashes=0 nodes=a,b" + phases,
+		verify.IC3:      "// molly: eot=2000 eff=1999 crashes=0 nodes=a,b,c,d" + phases,
 		verify.Classes:  "// molly: eot=20 eff=0 crashes=2 nodes=a,b,c" + history,
 	} {
 		p, o := problem(t, source)
