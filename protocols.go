@@ -155,7 +155,7 @@ func CopyProtocol(name, folder string) ([]string, error) {
 	}
 	for _, target := range paths {
 		if content, fresh := texts[target]; fresh {
-			if err := atomicfile.Write(target, content); err != nil {
+			if err := atomicfile.Write(target, atomicfile.New, content); err != nil {
 				return nil, err
 			}
 		}

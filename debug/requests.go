@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"molly/internal/base/atomicfile"
 	"molly/node"
 	"molly/node/predicate"
 	"molly/node/session"
@@ -36,6 +37,7 @@ type request struct {
 	Groups    [][]string      `json:"groups"`    // partition: separate these groups from each other
 	Tuple     string          `json:"tuple"`     // why
 	File      string          `json:"file"`      // save
+	Replace   bool            `json:"replace"`   // save: the user has agreed to replace an earlier trace
 }
 
 // response is the result of a POST, or an error message for the user.
@@ -43,6 +45,8 @@ type response struct {
 	Error string `json:"error,omitempty"`
 	Text  string `json:"text,omitempty"`
 	Rules any    `json:"rules,omitempty"`
+	// Exists means that a save needs the consent of the user, because it would replace a trace.
+	Exists bool `json:"exists,omitempty"`
 }
 
 // post handles a POST. An invalid request gets an error in the response body, not an HTTP error.
@@ -268,6 +272,12 @@ func (s *Server) save(q request) (response, error) {
 	}
 	if s.options.Unsavable != nil {
 		return response{}, s.options.Unsavable
+	}
+	if err := atomicfile.Trace.Check(q.File); err != nil {
+		return response{}, err
+	}
+	if old := atomicfile.Stored(q.File); old != nil && old.Size() > 0 && !q.Replace {
+		return response{Error: q.File + " already exists: confirm again to replace it", Exists: true}, nil
 	}
 	if err := s.options.Save(q.File, s.session.Save(s.options.Header)); err != nil {
 		return response{}, err

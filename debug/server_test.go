@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -247,6 +248,24 @@ func TestUnsavable(t *testing.T) {
 	for _, answer := range []string{downloaded, saved} {
 		if !strings.Contains(answer, "it would not replay") {
 			t.Errorf("the answer lacks the reason: %s", answer)
+		}
+	}
+}
+
+func TestSaveAsksBeforeReplacing(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("spec.ded", []byte("mine"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	url := serve(t, begin(t), Options{Save: func(file string, t *trace.Trace) error { return t.WriteFile(file) }})
+	for _, c := range []struct{ request, want string }{
+		{`{"file": "path.trace"}`, "saved as"},
+		{`{"file": "path.trace"}`, `"exists":true`},
+		{`{"file": "path.trace", "replace": true}`, "saved as"},
+		{`{"file": "spec.ded", "replace": true}`, "is not a trace"},
+	} {
+		if _, answer := ask(t, "POST", url+"save", c.request, nil); !strings.Contains(answer, c.want) {
+			t.Errorf("%s: %s", c.request, answer)
 		}
 	}
 }

@@ -180,7 +180,7 @@ func storeInCache(file string, packed []byte) error {
 	for _, o := range old {
 		_ = os.Remove(o) // a leftover file is harmless
 	}
-	return atomicfile.Write(file, packed)
+	return atomicfile.Write(file, atomicfile.Any, packed)
 }
 
 // pack compresses a module.

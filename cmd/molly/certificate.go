@@ -10,6 +10,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/decide"
+	"molly/internal/front/cli"
 	"molly/internal/front/terminal"
 	"molly/verify"
 )
@@ -24,6 +25,7 @@ type certificate struct {
 // register adds --certificate.
 func (c *certificate) register(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&c.file, "certificate", "", "write a certificate of the verdict to `FILE`, for molly check-certificate")
+	cli.Writes(cmd.Flags(), "certificate", atomicfile.Certificate)
 }
 
 // validate checks, before any work is done, that the file can be written.
@@ -72,7 +74,9 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 }
 
 // save writes the file. After an error, the verdict is still printed.
-func (c *certificate) save(file []byte) { c.bytes, c.err = len(file), atomicfile.Write(c.file, file) }
+func (c *certificate) save(file []byte) {
+	c.bytes, c.err = len(file), atomicfile.Write(c.file, atomicfile.Certificate, file)
+}
 
 // withhold reports whether a certificate would overstate the result, and records why.
 func (c *certificate) withhold(e *session, inconclusive bool) bool {

@@ -19,6 +19,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/bysize"
+	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/render/scope"
@@ -72,7 +73,9 @@ func (t *tool) checkCertificateCommand() *cobra.Command {
 	process.TimeFlag(c)
 	process.MemoryFlag(c)
 	c.Flags().StringVar(&k.cnf, "cnf", "", "write the clauses of a certified program to `FILE`, in DIMACS")
+	cli.Writes(c.Flags(), "cnf", atomicfile.CNF)
 	c.Flags().StringVar(&k.lrat, "lrat", "", "write the proof of a certified program to `FILE`, in LRAT")
+	cli.Writes(c.Flags(), "lrat", atomicfile.LRAT)
 	c.ValidArgsFunction = func(c *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
 		if len(args) == 0 {
 			return []string{"cert"}, cobra.ShellCompDirectiveFilterFileExt
@@ -149,12 +152,13 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	cnf, lrat := text.File{Name: k.cnf, Bytes: len(c.CNF)}, text.File{Name: k.lrat, Bytes: proof.Len()}
 	for _, f := range []struct {
 		name    string
+		kind    *atomicfile.Kind
 		content []byte
-	}{{k.cnf, []byte(c.CNF)}, {k.lrat, proof.Bytes()}} {
+	}{{k.cnf, atomicfile.CNF, []byte(c.CNF)}, {k.lrat, atomicfile.LRAT, proof.Bytes()}} {
 		if f.name == "" {
 			continue
 		}
-		if err := atomicfile.Write(f.name, f.content); err != nil {
+		if err := atomicfile.Write(f.name, f.kind, f.content); err != nil {
 			return err
 		}
 	}

@@ -214,7 +214,7 @@ func checkReplaced(paths []string) error {
 			}
 		}
 		return fmt.Errorf("-o %s: the file exists and is not a figure that Molly wrote; "+
-			"remove it, or pass -o on the command line", path)
+			"remove it or choose another name", path)
 	}
 	return nil
 }

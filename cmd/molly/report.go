@@ -39,6 +39,7 @@ func (t *tool) reportCommand() *cobra.Command {
 	c := specCommand("report FILE…", "Write an interactive HTML report", &f, t.report)
 	flags := c.Flags()
 	flags.StringVarP(&f.dir, "output", "o", "", "write the report to `dir`")
+	cli.Writes(flags, "output", cli.ReportDirectory)
 	flags.IntVar(&f.limit, "limit", molly.DefaultReported, "show at most `N` executions")
 	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "search with the effort `N` of molly verify")
 	flagvalue.Among(c, &f.prototype, "format",
@@ -142,6 +143,7 @@ type pageFlag struct {
 func (f *pageFlag) register(c *cobra.Command, what string) {
 	f.name, f.limit = "--report", molly.DefaultReported
 	c.Flags().StringVar(&f.dir, "report", "", "write an HTML report of "+what+" to `dir`")
+	cli.Writes(c.Flags(), "report", cli.ReportDirectory)
 	completeDirectory(c, "report")
 }
 

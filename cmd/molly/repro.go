@@ -40,6 +40,11 @@ func (t *tool) reproCommand() *cobra.Command {
 		ValidArgs: append(repro.Names(), "demi", "macepc", "sts"),
 		Args:      cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
 		RunE: func(c *cobra.Command, args []string) error {
+			if f.dir != "" {
+				if err := repro.Check(f.dir); err != nil {
+					return usageError("-o %v", err)
+				}
+			}
 			if args[0] == "sts" {
 				return t.reproSTS(c)
 			}

@@ -24,6 +24,7 @@ import (
 	"molly/export/sarif"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/base/atomicfile"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/cli"
@@ -79,6 +80,7 @@ func (t *tool) testCommand() *cobra.Command {
 	flags.IntVarP(&f.jobs, "jobs", "j", runtime.GOMAXPROCS(0), "check `N` expectations in parallel")
 	flags.StringVar(&f.junit, "junit", "",
 		"also write JUnit XML to `file` (- replaces the normal output)")
+	cli.Writes(flags, "junit", atomicfile.JUnit)
 	flags.StringVar(&f.certificates, "certificates", "",
 		"write a certificate for each verdict under `dir`, for molly check-certificate")
 	f.baseline.register(c)
@@ -146,7 +148,8 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	}
 	err = t.result(f, end, found)
 	if err == nil && end.Code != exitInterrupted {
-		err = cmp.Or(t.writeJUnit(f, found), f.baseline.write(found, end))
+		removed := func(k expect.Known) bool { return w.missing(k, dirs) }
+		err = cmp.Or(t.writeJUnit(f, found), f.baseline.write(found, end, removed))
 	}
 	if cmp.Or(err, why, ctx.Err()) == nil && f.shard.Dir != "" {
 		err = f.finishShard(t.Counted(end.Code), found)

@@ -18,17 +18,28 @@ import (
 
 // baselineFlags are the flags of test that save verdicts and compare with saved ones.
 type baselineFlags struct {
-	save    string   // the file to write, or ""
-	changed []string // the files to compare with
+	save    string          // the file to write, or ""
+	changed []string        // the files to compare with
+	earlier expect.Baseline // the content of save before the run
 }
 
 func (f *baselineFlags) register(c *cobra.Command) {
 	c.Flags().StringVar(&f.save, "save-baseline", "", "save the verdicts to `file`, for --changed")
+	cli.Writes(c.Flags(), "save-baseline", atomicfile.TestBaseline)
 	c.Flags().StringArrayVar(&f.changed, "changed", nil, "compare the verdicts with the baseline in `file` (repeatable)")
 }
 
-// read reads and concatenates the baselines of --changed.
+// read reads the baseline that --save-baseline updates, and returns those of --changed, concatenated.
 func (f *baselineFlags) read(t *tool) (expect.Baseline, error) {
+	if info := atomicfile.Stored(f.save); info != nil && info.Size() > 0 {
+		text, err := t.ReadFile(f.save)
+		if err == nil {
+			f.earlier, err = wire.ReadBaseline(text)
+		}
+		if err != nil {
+			return nil, usageError("--save-baseline %s: %v\nTo start a new baseline, remove the file", quote(f.save), err)
+		}
+	}
 	var all expect.Baseline
 	for _, name := range f.changed {
 		text, err := t.ReadFile(name)
@@ -59,8 +70,9 @@ func (t *tool) warnOfEditions(ctx context.Context, changes []expect.Change, test
 	}
 }
 
-// write saves the baseline, unless some test has no result.
-func (f *baselineFlags) write(found outcomes, end *cli.Outcome) error {
+// write saves the baseline, unless some test has no result. It keeps the earlier verdicts that the
+// run did not repeat, except those of removed tests.
+func (f *baselineFlags) write(found outcomes, end *cli.Outcome, removed func(expect.Known) bool) error {
 	traces := replay.Sum(found.replayed)
 	switch sum := expect.Sum(found.tested); {
 	case f.save == "":
@@ -72,9 +84,13 @@ func (f *baselineFlags) write(found outcomes, end *cli.Outcome) error {
 		end.Text += "--save-baseline: nothing was written because some tests have no result"
 		return nil
 	}
+	updated, err := f.earlier.Update(expect.NewBaseline(found.judged()), removed)
+	if err != nil {
+		return usageError("--save-baseline %s: %v", quote(f.save), err)
+	}
 	var file bytes.Buffer
-	if err := wire.WriteBaseline(&file, expect.NewBaseline(found.judged())); err != nil {
+	if err := wire.WriteBaseline(&file, updated); err != nil {
 		return err
 	}
-	return atomicfile.Write(f.save, file.Bytes())
+	return atomicfile.Write(f.save, atomicfile.TestBaseline, file.Bytes())
 }

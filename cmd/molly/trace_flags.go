@@ -7,6 +7,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/failure"
+	"molly/internal/base/atomicfile"
+	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/target"
 	"molly/node"
@@ -21,6 +23,7 @@ type traceFlags struct {
 func (p *traceFlags) register(c *cobra.Command, what string) {
 	c.Flags().BoolVar(&p.debug, "debug", false, "open "+what+" in the debugger")
 	c.Flags().StringVar(&p.file, "trace", "", "write "+what+" to a trace `file` for molly debug --open")
+	cli.Writes(c.Flags(), "trace", atomicfile.Trace)
 }
 
 // follow writes the trace of a scenario or opens it in the debugger. It does nothing if sc is nil.

@@ -94,6 +94,9 @@ func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []
 			_ = t.Flush() // as above
 		}
 	}
+	if err := t.PrepareOutputs(w.command); err != nil {
+		return err
+	}
 	end := classify(t.verify(w.command, &flags, w.files))
 	if r := flags.found; r != nil {
 		w.history.End(w.command.Context(), r.Question, r.verdict)
@@ -107,6 +110,7 @@ func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []
 	if end.Text != "" {
 		t.Complain(end.Text)
 	}
+	t.ReportStaleOutputs(w.command, nil, end)
 	now := text.Standing{Problem: end.Text}
 	if flags.found != nil {
 		now.Verdict = flags.found.standing()

@@ -60,8 +60,10 @@ const setBreak = () => askText("breakpoint condition for settle and random runs 
 
 async function saveOnServer() {
   if (!view.saves) return say("saving files is disabled on this server", true);
+  let warned = ""; // the existing trace that the next confirmation replaces
   askText("trace file to write on the server", "path.trace", async (file) => {
-    const answer = await post("save", { file });
+    const answer = await post("save", { file, replace: file === warned });
+    warned = answer.exists ? file : "";
     if (!answer.error) say(answer.text);
     return answer;
   });

@@ -116,11 +116,12 @@ func Write(w io.Writer, report Suites) error {
 	return err
 }
 
-// WriteFile writes a report to a file atomically.
+// WriteFile writes a report to a file atomically. It replaces only an empty file, or a report whose
+// name begins with "molly ".
 func WriteFile(name string, report Suites) error {
 	var content bytes.Buffer
 	if err := Write(&content, report); err != nil {
 		return err
 	}
-	return atomicfile.Write(name, content.Bytes())
+	return atomicfile.Write(name, atomicfile.JUnit, content.Bytes())
 }

@@ -2,10 +2,13 @@ package wire
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
+	"strings"
 
 	"molly/internal/base/jsonfile"
 	"molly/internal/base/textfile"
@@ -88,6 +91,11 @@ func WriteBaseline(w io.Writer, b expect.Baseline) error {
 	return e.Encode(file)
 }
 
+// jsonTypes names the types of a baseline's fields.
+var jsonTypes = map[reflect.Kind]string{
+	reflect.Int: "an integer", reflect.String: "a string", reflect.Slice: "a list", reflect.Struct: "an object",
+}
+
 // ReadBaseline parses the output of WriteBaseline.
 func ReadBaseline(text []byte) (expect.Baseline, error) {
 	var file Baseline
@@ -95,6 +103,9 @@ func ReadBaseline(text []byte) (expect.Baseline, error) {
 	if err := json.Unmarshal(text, &file); err != nil || file.Version == 0 {
 		if syntax, ok := err.(*json.SyntaxError); ok {
 			err = fmt.Errorf("line %d: %w", 1+bytes.Count(text[:syntax.Offset], []byte("\n")), err)
+		} else if wrong, ok := err.(*json.UnmarshalTypeError); ok {
+			err = fmt.Errorf("line %d: %s must be %s", 1+bytes.Count(text[:wrong.Offset], []byte("\n")),
+				cmp.Or(strings.Replace(wrong.Field, "KnownVerdict.", "", 1), "the file"), jsonTypes[wrong.Type.Kind()])
 		}
 		return nil, errors.Join(errors.New("not a baseline written by molly test --save-baseline"), err)
 	}

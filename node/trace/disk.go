@@ -8,13 +8,13 @@ import (
 	"molly/internal/base/atomicfile"
 )
 
-// WriteFile writes the trace to a file atomically.
+// WriteFile writes the trace to a file atomically. It replaces only a trace or an empty file.
 func (t *Trace) WriteFile(name string) error {
 	var b bytes.Buffer
 	if err := t.Write(&b); err != nil {
 		return err
 	}
-	return atomicfile.Write(name, b.Bytes())
+	return atomicfile.Write(name, atomicfile.Trace, b.Bytes())
 }
 
 // ReadFile reads a trace file. The error names the file.

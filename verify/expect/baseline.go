@@ -3,6 +3,7 @@ package expect
 import (
 	"cmp"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -74,6 +75,33 @@ func NewBaseline(list []Judged) Baseline {
 		}
 	}
 	return b
+}
+
+// Update returns the current results together with the entries of b that they do not repeat, except
+// the removed ones. It fails if it would mix the counterexamples of different releases, because
+// a file records one revision of the search.
+func (b Baseline) Update(current Baseline, removed func(Known) bool) (Baseline, error) {
+	var updated Baseline
+	added, partial := slices.Clone(current), false
+	for _, old := range b {
+		i := slices.IndexFunc(added, func(k Known) bool { return k.File == old.File && k.Name == old.Name })
+		switch {
+		case i >= 0:
+			updated = append(updated, added[i])
+			added = slices.Delete(added, i, i+1)
+		case removed(old):
+		case old.Verdict == Counterexample && (old.Legacy || old.AllRounds):
+			return nil, errors.New("a partial run cannot update the baseline of an earlier release; run all its tests, or remove it")
+		default:
+			old.Legacy, old.AllRounds = false, false // they apply only to counterexamples
+			updated = append(updated, old)
+			partial = true
+		}
+	}
+	if !partial {
+		return current, nil // in the order of the sources
+	}
+	return append(updated, added...), nil
 }
 
 // Identity returns a hash of a program, excluding its directive.

@@ -48,7 +48,7 @@ func (f *File) save(e Expectation, content []byte) (c Certificate, err error) {
 	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
 		return c, err
 	}
-	if err := atomicfile.Write(name, content); err != nil {
+	if err := atomicfile.Write(name, atomicfile.Certificate, content); err != nil {
 		return c, err
 	}
 	return Certificate{name, fmt.Sprintf("sha256:%x", sha256.Sum256(content))}, nil

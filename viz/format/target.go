@@ -56,8 +56,8 @@ func Targets(paths []string, standard string) ([]Target, error) {
 	return list, nil
 }
 
-// Write writes a scene to all targets, or to none if some format cannot encode it. Each file is
-// written atomically.
+// Write writes a scene to all targets, or to none if some format cannot encode it or some file
+// is not an earlier figure. Each file is written atomically.
 func Write(s *scene.Scene, targets []Target, standard io.Writer) error {
 	contents := make([][]byte, len(targets))
 	for i, to := range targets {
@@ -65,13 +65,16 @@ func Write(s *scene.Scene, targets []Target, standard io.Writer) error {
 		if contents[i], err = to.Format.Write(s); err != nil {
 			return fmt.Errorf("cannot write the figure as %s: %w", to.Format.Name, err)
 		}
+		if err := Figure.Check(to.Path); err != nil && to.Path != "-" {
+			return fmt.Errorf("cannot write the figure: %w", err)
+		}
 	}
 	for i, to := range targets {
 		var err error
 		if to.Path == "-" {
 			_, err = standard.Write(contents[i])
 		} else {
-			err = atomicfile.Write(to.Path, contents[i])
+			err = atomicfile.Write(to.Path, Figure, contents[i])
 		}
 		if err != nil {
 			return fmt.Errorf("cannot write the figure: %w", err)

@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"molly/internal/base/lazy"
 )
 
 // mark is in the first line of a page, and identifies it.
@@ -14,7 +16,7 @@ const mark = "<!-- written by molly report -->"
 // replaced.
 func IsReport(folder string, names []string) bool {
 	for _, n := range names {
-		if !slices.Contains([]string{"index.html", "style.css", "script.js", "data", "pictures"}, n) {
+		if !slices.Contains([]string{"index.html", "style.css", "script.js"}, n) && !holdsOnlyScripts(folder, n) {
 			return false
 		}
 	}
@@ -24,4 +26,17 @@ func IsReport(folder string, names []string) bool {
 	}
 	first, _, _ := bytes.Cut(page, []byte("\n"))
 	return bytes.Contains(first, []byte(mark))
+}
+
+var scriptName = lazy.Regexp(`^(data/(\d+|shared)|pictures/\d+-(run|lineage|lost|difference)(-whole)?)\.js$`)
+
+// holdsOnlyScripts reports whether a subdirectory of a report has only the files that Writer adds.
+func holdsOnlyScripts(folder, name string) bool {
+	if name != "data" && name != "pictures" {
+		return false
+	}
+	entries, err := os.ReadDir(filepath.Join(folder, name))
+	return err == nil && !slices.ContainsFunc(entries, func(e os.DirEntry) bool {
+		return !e.Type().IsRegular() || !scriptName().MatchString(name+"/"+e.Name())
+	})
 }

@@ -17,7 +17,9 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"molly/cluster/internal/campaign"
+	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
+	"molly/internal/front/command"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/shardfile"
 	"molly/internal/front/terminal"
@@ -56,6 +58,9 @@ The exit code is that of molly merge, or 3 if the campaign fails or is canceled.
 			r.mergeFlags = args[1:]
 			if c.Flags().Changed("seed") {
 				r.request.Seed = seed
+			}
+			if err := command.PrepareMerge(r.mergeFlags); err != nil {
+				return err
 			}
 			if err := r.prepare(args[0]); err != nil {
 				return err
@@ -137,7 +142,7 @@ func (r *run) execute() error {
 		r.announce()
 	}
 	name := func(x campaign.Result) string { return shardfile.Name(x.Shard) }
-	if err := r.download(r.id, r.request, r.dir, name); err != nil {
+	if err := r.download(r.id, r.request, r.dir, shardfile.Kind, name); err != nil {
 		return err
 	}
 	err = r.merge()
@@ -158,7 +163,9 @@ func (r *run) announce() {
 }
 
 // download starts or resumes a campaign and writes each result to dir.
-func (r *run) download(id string, request campaign.Request, dir string, name func(campaign.Result) string) error {
+func (r *run) download(
+	id string, request campaign.Request, dir string, kind *atomicfile.Kind, name func(campaign.Result) string,
+) error {
 	ctx, done, total := r.Context(), 0, request.Tasks()
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
@@ -182,7 +189,7 @@ func (r *run) download(id string, request campaign.Request, dir string, name fun
 		} else if 10*done/total > 10*(done-1)/total {
 			r.Complain(text)
 		}
-		return os.WriteFile(filepath.Join(dir, name(x)), data, 0o666)
+		return atomicfile.Write(filepath.Join(dir, name(x)), kind, data)
 	}, func(err error) { r.Complain("waiting for the server: " + err.Error()) })
 	if err == nil && (status.State != "completed" || done != total) {
 		return cli.Exit(cli.Inconclusive, formatStatus(id, status))
@@ -224,7 +231,7 @@ func (r *run) minimizeViolations(runs int) error {
 	for _, v := range found.Violations {
 		request.Minimize = append(request.Minimize, v.Run+1)
 	}
-	err := r.download(r.id+"-minimize", request, r.minimize, func(x campaign.Result) string {
+	err := r.download(r.id+"-minimize", request, r.minimize, atomicfile.Trace, func(x campaign.Result) string {
 		return fmt.Sprintf("%s-run%d.trace", filepath.Base(r.id), x.Shard.Index-1)
 	})
 	if err == nil {

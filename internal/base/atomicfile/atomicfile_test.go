@@ -75,7 +75,7 @@ func TestWrite(t *testing.T) {
 	top := t.TempDir()
 	path := filepath.Join(top, "file")
 	for _, content := range []string{"first", "second"} {
-		if err := Write(path, []byte(content)); err != nil {
+		if err := Write(path, Any, []byte(content)); err != nil {
 			t.Fatal(err)
 		}
 		if got, err := os.ReadFile(path); err != nil || string(got) != content {
@@ -85,10 +85,10 @@ func TestWrite(t *testing.T) {
 	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o644 {
 		t.Errorf("%v, %v", info, err)
 	}
-	if err := Write(filepath.Join(top, "missing", "file"), nil); err == nil {
+	if err := Write(filepath.Join(top, "missing", "file"), Any, nil); err == nil {
 		t.Error("a file is written into a folder that is not there")
 	}
-	if err := Write(os.DevNull, []byte("gone")); err != nil {
+	if err := Write(os.DevNull, New, []byte("gone")); err != nil {
 		t.Error(err)
 	}
 	if info, err := os.Stat(os.DevNull); err != nil || info.Mode().IsRegular() {
@@ -156,7 +156,7 @@ func TestErrorsNameTheFinalPath(t *testing.T) {
 		}
 	}
 	missing := filepath.Join(top, "missing", "run.pdf")
-	check("Write in a missing directory", Write(missing, nil), missing)
+	check("Write in a missing directory", Write(missing, Any, nil), missing)
 
 	out := filepath.Join(top, "out")
 	f, err := Create(out, never)
@@ -170,4 +170,30 @@ func TestErrorsNameTheFinalPath(t *testing.T) {
 	check("Folder.Write below a file", f.Write("sub/file/x", nil), filepath.Join(out, "sub", "file"))
 	f.Remove()
 	check("Folder.Finish after Remove", f.Finish(), out)
+}
+
+func TestWriteKeepsOtherFiles(t *testing.T) {
+	const trace = `{"format":"molly-trace","version":1}`
+	for _, c := range []struct {
+		old      string
+		mode     os.FileMode
+		replaced bool
+	}{
+		{"", 0o600, true},
+		{trace, 0o600, true},
+		{"\uFEFF" + trace, 0o600, true},
+		{trace, 0o400, false},
+		{"molly certificate 6\n", 0o600, false},
+		{"// " + trace, 0o600, false},
+	} {
+		path := filepath.Join(t.TempDir(), "file")
+		if err := os.WriteFile(path, []byte(c.old), c.mode); err != nil {
+			t.Fatal(err)
+		}
+		err := Write(path, Trace, []byte("new"))
+		_, refused := errors.AsType[*Refused](err)
+		if now, _ := os.ReadFile(path); refused == c.replaced || (string(now) == c.old) == c.replaced {
+			t.Errorf("%q with mode %o: now %q, error %v", c.old, c.mode, now, err)
+		}
+	}
 }

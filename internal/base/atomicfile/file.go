@@ -1,14 +1,19 @@
-// Package atomicfile writes files and directories atomically.
+// Package atomicfile writes Molly's output files and directories. A write is atomic, obeys the
+// umask, an existing mode and symbolic links, and replaces only earlier output of the same kind.
 package atomicfile
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 )
+
+// Refused reports why a file or directory must not be written.
+type Refused struct{ Path, Why string }
+
+func (e *Refused) Error() string { return fmt.Sprintf("%s: %s", e.Path, e.Why) }
 
 // Writable returns an error if Write could not replace the path atomically, because it is not a
 // regular file or its directory does not exist.
@@ -23,44 +28,105 @@ func Writable(path string) error {
 	return nil
 }
 
-// Write writes a temporary file in the same directory and renames it. An existing path that is not
-// a regular file, such as /dev/stdout, is written in place.
-func Write(path string, content []byte) error { return Blame(path, write(path, content, 0o644)) }
-
-func write(path string, content []byte, mode os.FileMode) (err error) {
-	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
-		return os.WriteFile(path, content, mode)
+// Stored returns the regular file at a path. It returns nil if there is none, or if the path is
+// a name of standard output or standard error.
+func Stored(path string) fs.FileInfo {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() || standardStream(info) != nil {
+		return nil
 	}
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
-	if err != nil {
-		return err
-	}
-	defer func() {
-		if err != nil {
-			_ = os.Remove(f.Name()) // the first error is the one to report
-		}
-	}()
-	_, err = f.Write(content)
-	if err := cmp.Or(err, f.Close()); err != nil {
-		return err
-	}
-	if err := os.Chmod(f.Name(), mode); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
+	return info
 }
 
-// Replace is Write for an existing file. It preserves the permissions and follows symbolic links.
+// Unchanged reports whether a path still has the file that it had earlier, which may be nil.
+func Unchanged(path string, earlier fs.FileInfo) bool {
+	now, err := os.Stat(path)
+	return err == nil && earlier != nil && os.SameFile(now, earlier) && now.ModTime().Equal(earlier.ModTime())
+}
+
+// standardStream returns standard output or standard error, if it is redirected to the file.
+func standardStream(file fs.FileInfo) *os.File {
+	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
+		if info, err := stream.Stat(); err == nil && os.SameFile(info, file) {
+			return stream
+		}
+	}
+	return nil
+}
+
+// Check returns a *Refused if the path is a file that Write must keep: one that is read-only, or
+// that is neither empty nor of this kind.
+func (k *Kind) Check(path string) error {
+	info := Stored(path)
+	switch {
+	case info == nil:
+		return nil
+	case info.Mode().Perm()&0o222 == 0:
+		return &Refused{path, "the file is read-only"}
+	case info.Size() == 0:
+		return nil
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	if !k.Owns(file) {
+		return &Refused{path, "the file exists and is not " + k.Name + " that Molly wrote; remove it or choose another name"}
+	}
+	return nil
+}
+
+// Write writes a file of a kind, unless [Kind.Check] refuses the path. A pipe or device, such as
+// /dev/stdout, is written in place.
+func Write(path string, kind *Kind, content []byte) error {
+	if err := kind.Check(path); err != nil {
+		return err
+	}
+	if info, err := os.Stat(path); err == nil {
+		if !info.Mode().IsRegular() {
+			return os.WriteFile(path, content, 0o666)
+		}
+		if stream := standardStream(info); stream != nil {
+			_, err := stream.Write(content)
+			return err
+		}
+	}
+	target, err := followLinks(path)
+	if err != nil {
+		return err
+	}
+	return Blame(path, replace(target, content))
+}
+
+// Replace rewrites an existing file that the caller has read and edited, such as a spec.
 func Replace(path string, content []byte) error {
-	real, err := filepath.EvalSymlinks(path)
-	if err != nil {
+	if _, err := os.Stat(path); err != nil {
 		return err
 	}
-	info, err := os.Stat(real)
-	if err != nil {
-		return err
+	return Write(path, Any, content)
+}
+
+// maxLinks is the length at which a chain of symbolic links counts as a loop.
+const maxLinks = 40
+
+// followLinks returns the path that a symbolic link leads to. Unlike with filepath.EvalSymlinks,
+// the target need not exist.
+func followLinks(path string) (string, error) {
+	current := path
+	for range maxLinks {
+		target, err := os.Readlink(current)
+		if err != nil {
+			return current, nil
+		}
+		if !filepath.IsAbs(target) {
+			// Join would cancel ".." against a directory that may be a link itself.
+			folder, _ := filepath.Split(current)
+			target = folder + target
+		}
+		current = target
 	}
-	return Blame(path, write(real, content, info.Mode().Perm()))
+	return "", &Refused{path, "too many levels of symbolic links"}
 }
 
 // Blame makes the error of an operation on a temporary file name the path that the file stands for.

@@ -1,8 +1,8 @@
 package atomicfile
 
 import (
+	"crypto/rand"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 )
@@ -18,14 +18,25 @@ type Folder struct {
 // be replaced.
 type Known func(folder string, names []string) bool
 
-// Refused reports why a directory cannot be written.
-type Refused struct{ Path, Why string }
-
-func (e *Refused) Error() string { return fmt.Sprintf("%s: %s", e.Path, e.Why) }
+// realFolder returns the absolute path of a directory, or of its target if it is a symbolic link.
+func realFolder(path string) (string, error) {
+	path, err := filepath.Abs(path)
+	if err != nil {
+		return "", err
+	}
+	target, err := followLinks(path)
+	if err != nil || target == path {
+		return target, err
+	}
+	if real, err := filepath.EvalSymlinks(target); err == nil {
+		return real, nil
+	}
+	return filepath.Clean(target), nil
+}
 
 // Check returns an error unless the path is free, an empty directory, or earlier output.
 func Check(path string, known Known) error {
-	path, err := filepath.Abs(path)
+	path, err := realFolder(path)
 	if err != nil {
 		return err
 	}
@@ -62,13 +73,19 @@ func Create(path string, known Known) (*Folder, error) {
 	if err := Check(path, known); err != nil {
 		return nil, err
 	}
-	path, err := filepath.Abs(path)
+	path, err := realFolder(path)
 	if err != nil {
 		return nil, err
 	}
-	temporary, err := os.MkdirTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
-	if err != nil {
+	// os.MkdirTemp would ignore the umask.
+	temporary := filepath.Join(filepath.Dir(path), "."+filepath.Base(path)+"."+rand.Text()[:10])
+	if err := os.Mkdir(temporary, 0o777); err != nil {
 		return nil, Blame(path, err)
+	}
+	if old, err := os.Stat(path); err == nil {
+		if err := os.Chmod(temporary, old.Mode()); err != nil {
+			return nil, errors.Join(Blame(path, err), os.Remove(temporary))
+		}
 	}
 	return &Folder{path: path, temporary: temporary, known: known}, nil
 }
@@ -77,11 +94,11 @@ func Create(path string, known Known) (*Folder, error) {
 func (f *Folder) Write(name string, content []byte) error {
 	path := filepath.Join(f.temporary, filepath.FromSlash(name))
 	final := filepath.Join(f.path, filepath.FromSlash(name))
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return Blame(filepath.Dir(final), err)
 	}
 	f.bytes += len(content)
-	return Blame(final, os.WriteFile(path, content, 0o644))
+	return Blame(final, os.WriteFile(path, content, 0o666))
 }
 
 // Bytes returns the number of bytes written.
@@ -92,9 +109,6 @@ func (f *Folder) Remove() { _ = os.RemoveAll(f.temporary) } // best effort
 
 // Finish renames the directory to its final path.
 func (f *Folder) Finish() error {
-	if err := os.Chmod(f.temporary, 0o755); err != nil {
-		return Blame(f.path, err)
-	}
 	if err := Check(f.path, f.known); err != nil { // another process may have written there meanwhile
 		return err
 	}

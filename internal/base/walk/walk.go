@@ -21,7 +21,7 @@ func Files(root, extension string, walk func(fs.WalkDirFunc) error) ([]string, e
 			if d.IsDir() {
 				return fs.SkipDir
 			}
-		case !d.IsDir() && filepath.Ext(p) == extension:
+		case !d.IsDir() && strings.EqualFold(filepath.Ext(p), extension):
 			list = append(list, p)
 		}
 		return nil

@@ -23,6 +23,7 @@ type DrawFlag struct {
 func (f *DrawFlag) Register(c *cobra.Command, what string) {
 	c.Flags().StringArrayVar(&f.paths, "draw", nil,
 		"draw "+what+" to `file`; the extension selects the format (repeatable)")
+	Writes(c.Flags(), "draw", format.Figure)
 }
 
 // RegisterWidth adds --width.

@@ -32,6 +32,7 @@ func (f *FigureFlags) Register(c *cobra.Command) {
 	flags := c.Flags()
 	flags.StringArrayVarP(&f.Outputs, "output", "o", nil,
 		"write the figure to `file`; the extension selects the format: "+strings.Join(format.Names(), ", ")+"; - is standard output (repeatable)")
+	Writes(flags, "output", format.Figure)
 	flags.StringVar(&f.format, "format", "", "figure format for -o -")
 	flagvalue.Choose(c, &f.style.Family, "font", "font family", scene.ParseFamily, "sans", "serif", "mono")
 	flags.Float64Var(&f.style.Size, "size", scene.DefaultSize,

@@ -22,6 +22,9 @@ type Tool struct {
 	Output    Output
 	About     sariflog.Tool // describes the program in SARIF logs
 	PanicHint string        // printed with the stack of a panic
+
+	outputs         []outputFile // the files that the flags name
+	outputsPrepared bool
 }
 
 // Colour reports whether standard output may use colours.
@@ -39,6 +42,7 @@ func (t *Tool) Execute(root *cobra.Command, args []string, classify func(error) 
 	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
 		flagvalue.RegisterCompletions(root)
 	}
+	t.guardOutputs(root)
 	root.SetArgs(args)
 	root.SetIn(t.Stdin)
 	root.SetOut(&t.Out)
@@ -54,6 +58,7 @@ func (t *Tool) Execute(root *cobra.Command, args []string, classify func(error) 
 	if end.Code == Usage {
 		t.hintAtDetachedValue(command, args)
 	}
+	t.ReportStaleOutputs(command, args, end)
 	return end.Code
 }
 

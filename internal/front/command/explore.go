@@ -11,6 +11,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/explore"
+	"molly/internal/base/atomicfile"
+	"molly/internal/front/cli"
 	"molly/node"
 	"molly/node/script"
 	"molly/node/trace"
@@ -79,6 +81,7 @@ func (x *Explore) Register(f *pflag.FlagSet) {
 	f.IntVar(&x.Budget, "budget", defaultBudget,
 		"spend at most `N` events on finding a shortest violation")
 	f.StringVarP(&x.Output, "output", "o", "", "save the failing trace to `file`")
+	cli.Writes(f, "output", atomicfile.Trace)
 }
 
 // space returns the space that the flags describe. The error names the invalid flag.

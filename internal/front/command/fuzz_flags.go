@@ -15,7 +15,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/explore/fuzz"
+	"molly/internal/base/atomicfile"
 	"molly/internal/base/textfile"
+	"molly/internal/front/cli"
 	"molly/internal/front/shardfile"
 )
 
@@ -48,6 +50,7 @@ func (f *FuzzFlags) Register(flags *pflag.FlagSet) {
 	flags.StringVar(&o.Save, "save", "", "save a trace of each violation in `dir`")
 	flags.BoolVar(&o.All, "all", false, "with --save, keep every failing run, not only the shortest")
 	flags.StringVar(&f.junit, "junit", "", "write a JUnit XML report to `file`")
+	cli.Writes(flags, "junit", atomicfile.JUnit)
 	flags.StringVar(&f.file, "plan", "", "read the plan from a JSON `file`")
 	flags.BoolVar(&f.show, "show-plan", false, "print the plan and exit")
 	flags.StringArrayVar(&f.timers, "timer", nil,

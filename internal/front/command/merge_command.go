@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
 	"molly/internal/front/shardfile"
 )
@@ -56,12 +57,26 @@ func (s *Set) mergeCommand() *cobra.Command {
 	s.RegisterFormat(c, &m.JSON)
 	m.flags.StringVar(&m.Save, "save", "", "save the traces in `dir`")
 	m.flags.StringVar(&m.JUnit, "junit", "", "fuzz, test: write a JUnit XML report to `file`")
+	cli.Writes(m.flags, "junit", atomicfile.JUnit)
 	m.flags.StringVar(&m.report, "report", "", "perf: write the traces and a web page to `dir`")
 	m.flags.StringVar(&m.saveBaseline, "save-baseline", "", "perf: write a baseline to `file`")
+	cli.Writes(m.flags, "save-baseline", atomicfile.PerfBaseline)
 	m.Draw.Register(c, "perf's default plot or live's first failure")
 	m.Draw.RegisterWidth(c)
 	m.exec.Register(c)
 	return c
+}
+
+// PrepareMerge calls [cli.Tool.PrepareOutputs] for a merge with these flags that runs later, in
+// another process.
+func PrepareMerge(flags []string) error {
+	s := &Set{Tool: &cli.Tool{}}
+	c := s.mergeCommand()
+	c.FParseErrWhitelist.UnknownFlags = true // that process reports them
+	if err := c.ParseFlags(flags); err != nil {
+		return err
+	}
+	return s.PrepareOutputs(c)
 }
 
 func (s *Set) mergeShards(m *Merge, names []string) (err error) {

@@ -10,7 +10,9 @@ import (
 
 	"molly/explore/reduce"
 	"molly/explore/schedule"
+	"molly/internal/base/atomicfile"
 	"molly/internal/base/shell"
+	"molly/internal/front/cli"
 	"molly/node/trace"
 )
 
@@ -33,6 +35,7 @@ func (m *Minimize) Register(f *pflag.FlagSet) {
 		names = append(names, l.String())
 	}
 	f.StringVarP(&m.Output, "output", "o", "", "save the minimized trace to `file`")
+	cli.Writes(f, "output", atomicfile.Trace)
 	f.BoolVar(&m.Any, "any", false, "accept any violation, not only the recorded one")
 	f.StringSliceVar(&m.levels, "match", names,
 		"`levels` for matching pending messages to recorded ones, strictest first")

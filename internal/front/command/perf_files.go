@@ -4,14 +4,18 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"iter"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"molly/explore/perf"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/shell"
 	"molly/internal/front/render/perfview"
+	"molly/viz/format"
 	"molly/viz/scene"
 	"molly/viz/svg"
 )
@@ -20,10 +24,40 @@ func (f *perfFlags) directory() string { return cmp.Or(f.report, f.save) }
 
 func (f *perfFlags) path(name string) string { return filepath.Join(f.directory(), name) }
 
+var perfPage = atomicfile.Matching("a perf report", `^<!doctype html><html lang="en"><meta charset="utf-8"><title>Performance of `)
+
+// directoryFiles yields the paths that --save or --report may write, except that of the model.
+func (f *perfFlags) directoryFiles() iter.Seq2[string, *atomicfile.Kind] {
+	kinds := map[string]*atomicfile.Kind{}
+	if f.directory() != "" {
+		for _, name := range []string{"slow", "median", "good", "minimized"} {
+			kinds[name+".trace"] = atomicfile.Trace
+		}
+	}
+	if f.report != "" {
+		kinds["index.html"] = perfPage
+		for _, name := range perfview.PlotNames() {
+			kinds[name+".svg"] = format.Figure
+		}
+	}
+	return func(yield func(string, *atomicfile.Kind) bool) {
+		for _, name := range slices.Sorted(maps.Keys(kinds)) {
+			if !yield(f.path(name), kinds[name]) {
+				return
+			}
+		}
+	}
+}
+
 // prepareOutput reports unusable destinations before the analysis.
 func (f *perfFlags) prepareOutput() error {
 	if dir := f.directory(); dir != "" {
 		if err := prepareDirectory(dir); err != nil {
+			return err
+		}
+	}
+	for path, kind := range f.directoryFiles() {
+		if err := kind.Check(path); err != nil {
 			return err
 		}
 	}
@@ -37,6 +71,10 @@ func (f *perfFlags) prepareOutput() error {
 
 // writePerfFiles writes the requested files and returns their paths, except those of plots.
 func (s *Set) writePerfFiles(f *perfFlags, t *Target, r *perf.Result) (files []string, err error) {
+	earlier := map[string]os.FileInfo{}
+	for path := range f.directoryFiles() {
+		earlier[path] = atomicfile.Stored(path)
+	}
 	write := func(path string, to func(string) error) {
 		if err == nil {
 			if err = to(path); err == nil {
@@ -46,11 +84,24 @@ func (s *Set) writePerfFiles(f *perfFlags, t *Target, r *perf.Result) (files []s
 	}
 	if f.saveBaseline != "" && r.Verdict != perf.Undecided && r.Verdict != perf.Violated &&
 		s.Context().Err() == nil {
-		write(f.saveBaseline, jsonWriter(r.Baseline()))
+		write(f.saveBaseline, func(path string) error {
+			text, err := indentedJSON(r.Baseline())
+			if err != nil {
+				return err
+			}
+			return atomicfile.Write(path, atomicfile.PerfBaseline, text)
+		})
 	}
 	if f.directory() != "" {
-		if path := f.path("model.json"); !isSameFile(path, f.model) { // keep the user's edits
-			write(path, jsonWriter(r.Model))
+		switch model, failed := indentedJSON(r.Model); {
+		case failed != nil:
+			return files, failed
+		case isSameFile(f.path(modelFile), f.model): // it is an input
+		case f.holdsOtherModel(model):
+			s.Complain("warning: " + shell.Quote(f.path(modelFile)) + " may have been edited, so it was kept; " +
+				"this run did not use it: pass it to --model, or remove it")
+		default:
+			write(f.path(modelFile), func(string) error { return f.saveModel(model) })
 		}
 		if r.Slow != nil {
 			write(f.path("slow.trace"), r.Slow.Trace.WriteFile)
@@ -68,6 +119,11 @@ func (s *Set) writePerfFiles(f *perfFlags, t *Target, r *perf.Result) (files []s
 	if f.report != "" {
 		write(f.path("index.html"), func(path string) error { return s.writePerfPage(path, f, t, r) })
 	}
+	for path := range f.directoryFiles() {
+		if atomicfile.Unchanged(path, earlier[path]) {
+			s.WarnStale(shell.Quote(path))
+		}
+	}
 	return files, cmp.Or(err, s.drawPerf(f, r))
 }
 
@@ -77,26 +133,21 @@ func isSameFile(a, b string) bool {
 	return errA == nil && errB == nil && os.SameFile(x, y)
 }
 
-func jsonWriter(value any) func(path string) error {
-	return func(path string) error {
-		text, err := json.MarshalIndent(value, "", "  ")
-		if err != nil {
-			return err
-		}
-		return atomicfile.Write(path, append(text, '\n'))
-	}
+func indentedJSON(value any) ([]byte, error) {
+	text, err := json.MarshalIndent(value, "", "  ")
+	return append(text, '\n'), err
 }
 
 func (s *Set) writePerfPage(path string, f *perfFlags, t *Target, r *perf.Result) error {
 	plots := perfview.Plots(r, scene.Style{})
 	for _, p := range plots {
-		if err := atomicfile.Write(f.path(p.Name+".svg"), svg.Write(p.Scene)); err != nil {
+		if err := atomicfile.Write(f.path(p.Name+".svg"), format.Figure, svg.Write(p.Scene)); err != nil {
 			return err
 		}
 	}
 	title := cmp.Or(strings.Join(t.Words, " "), t.System.Name)
 	debug := func(name string) string { return s.debugHint(f.path(name)) }
-	return atomicfile.Write(path, perfview.Page(title, r, plots, debug))
+	return atomicfile.Write(path, perfPage, perfview.Page(title, r, plots, debug))
 }
 
 func (s *Set) debugHint(path string) string { return s.Name + " debug --open " + shell.Quote(path) }

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/explore/perf"
+	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/render/perfview"
@@ -67,6 +68,7 @@ func (f *perfFlags) register(c *cobra.Command) {
 	usage.Flags(c, "Diagnosis", "continuations", "effort")
 
 	set.StringVar(&f.saveBaseline, "save-baseline", "", "write the model and the times of all runs to `file`")
+	cli.Writes(set, "save-baseline", atomicfile.PerfBaseline)
 	set.StringVar(&f.baseline, "baseline", "", "compare with the baseline in `file`, using its seeds and model")
 	set.Float64Var(&f.Tolerance, "tolerance", 0.05, "accept a slowdown of this `fraction` of the baseline")
 	usage.Flags(c, "Comparison", "save-baseline", "baseline", "tolerance")

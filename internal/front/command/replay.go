@@ -13,7 +13,9 @@ import (
 	"molly/explore/replay"
 	"molly/export/junit"
 	"molly/export/junit/traces"
+	"molly/internal/base/atomicfile"
 	"molly/internal/base/shard"
+	"molly/internal/front/cli"
 )
 
 // Replay replays saved traces as regression tests.
@@ -34,6 +36,7 @@ func (o *Replay) Register(f *pflag.FlagSet) {
 	f.Var(&o.Shard, "shard", "replay only shard `K/N` of the traces, such as 2/4")
 	f.BoolVar(&o.Accept, "accept", false, "rewrite failing traces to expect the current behavior")
 	f.StringVar(&o.JUnit, "junit", "", "write a JUnit XML report to `file`")
+	cli.Writes(f, "junit", atomicfile.JUnit)
 }
 
 // Fits validates the flags before any work is done.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/node/script"
@@ -23,6 +24,7 @@ func (s *Set) stepCommand() *cobra.Command {
 		"read the script from `file`; - is standard input")
 	c.Flags().StringVar(&o.Save, "save", "",
 		"save the trace to `file`; - is standard output and moves other output to standard error")
+	cli.Writes(c.Flags(), "save", atomicfile.Trace)
 	c.Flags().BoolVarP(&o.Verbose, "verbose", "v", false, "print every step")
 	process.TimeFlag(c)
 	return c

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"molly/internal/base/atomicfile"
+	"molly/viz/format"
 	"molly/viz/svg"
 )
 
@@ -19,6 +20,18 @@ const (
 	DEMi   = "reproduction-demi"
 	MacePC = "reproduction-macepc"
 )
+
+var pageKind = atomicfile.Matching("a page", "Measured on \\d{4}-\\d\\d-\\d\\d with `")
+
+// Check returns an error if dir has a file with the name of a page that Write did not write.
+func Check(dir string) error {
+	for _, name := range []string{LDFI, DEMi, MacePC} {
+		if err := pageKind.Check(filepath.Join(dir, name+".md")); err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
 // Write writes the named page to dir, and its tables and plots to a subdirectory. It returns both
 // paths. about is the result of About.
@@ -31,20 +44,26 @@ func Write(dir, name, about string, figures []*Figure) (page, folder string, err
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return "", "", err
 	}
-	write := func(name string, content []byte) {
+	// Tables have no signature, so they count as earlier output only beside an earlier page.
+	tableKind := atomicfile.New
+	if old := atomicfile.Stored(page); old != nil && old.Size() > 0 {
+		tableKind = atomicfile.Any
+	}
+	err = pageKind.Check(page)
+	write := func(name string, kind *atomicfile.Kind, content []byte) {
 		if err == nil {
-			err = atomicfile.Write(filepath.Join(folder, name), content)
+			err = atomicfile.Write(filepath.Join(folder, name), kind, content)
 		}
 	}
 	for _, f := range figures {
-		write(f.Name+".md", []byte(f.Table.Markdown()))
-		write(f.Name+".csv", []byte(f.Table.CSV()))
+		write(f.Name+".md", tableKind, []byte(f.Table.Markdown()))
+		write(f.Name+".csv", tableKind, []byte(f.Table.CSV()))
 		for _, p := range f.Plots {
-			write(p.Name+".svg", svg.Write(p.Scene))
+			write(p.Name+".svg", format.Figure, svg.Write(p.Scene))
 		}
 	}
 	if err == nil {
-		err = atomicfile.Write(page, []byte(text))
+		err = atomicfile.Write(page, pageKind, []byte(text))
 	}
 	return page, folder, err
 }

@@ -33,6 +33,16 @@ type Header struct {
 	Campaign
 }
 
+// Kind is the kind of output of shard files.
+var Kind = &atomicfile.Kind{Name: "a shard", Owns: func(content io.Reader) bool {
+	z, err := gzip.NewReader(content)
+	if err != nil {
+		return false
+	}
+	head, _ := io.ReadAll(io.LimitReader(z, 64)) // a truncated shard may be replaced
+	return bytes.Contains(head, []byte(`"`+format+`"`))
+}}
+
 // Name returns the file name of a shard.
 func Name(s shard.Shard) string { return fmt.Sprintf("%d-of-%d%s", s.Index, s.Of, extension) }
 
@@ -50,7 +60,7 @@ func write(path string, h Header, result any) error {
 	if err := cmp.Or(err, z.Close()); err != nil {
 		return err
 	}
-	return atomicfile.Write(path, packed.Bytes())
+	return atomicfile.Write(path, Kind, packed.Bytes())
 }
 
 // Read checks a whole file and decodes its result, unless result is nil.

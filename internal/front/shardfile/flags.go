@@ -56,6 +56,9 @@ func (f *Flags) Begin(t *cli.Tool, c Campaign, settings any) (err error) {
 	if err := os.MkdirAll(f.Dir, 0o777); err != nil {
 		return fmt.Errorf("--shard-dir: %w", err)
 	}
+	if err := Kind.Check(f.path()); err != nil {
+		return fmt.Errorf("--shard-dir: %w", err)
+	}
 	// An earlier result must not stand in for this shard if it is interrupted.
 	if err := os.Remove(f.path()); !errors.Is(err, os.ErrNotExist) {
 		return err

@@ -107,7 +107,7 @@ func Write(name, template string) (path string, err error) {
 	case !errors.Is(err, fs.ErrNotExist):
 		return "", err
 	}
-	return path, atomicfile.Write(path, []byte(text))
+	return path, atomicfile.Write(path, atomicfile.New, []byte(text))
 }
 
 // ExistsError reports that the file already exists.

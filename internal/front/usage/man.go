@@ -13,7 +13,11 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"molly/internal/base/atomicfile"
 )
+
+var manKind = atomicfile.Matching("a manual page", `^\.TH \S+ 1 "" ".*" ""\n`)
 
 // WriteManPages writes the pages of a command and its visible subcommands to a directory: molly.1,
 // molly-verify.1, …
@@ -27,7 +31,7 @@ func WriteManPages(folder string, root *cobra.Command) error {
 func writeManPage(folder string, c *cobra.Command, source string) error {
 	var page bytes.Buffer
 	manPage(&page, c, source)
-	if err := os.WriteFile(filepath.Join(folder, pageName(c)+".1"), page.Bytes(), 0o666); err != nil {
+	if err := atomicfile.Write(filepath.Join(folder, pageName(c)+".1"), manKind, page.Bytes()); err != nil {
 		return err
 	}
 	for _, sub := range shown(c) {

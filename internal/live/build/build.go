@@ -147,6 +147,9 @@ func (b *builder) unsupported(cause error) error {
 }
 
 func (b *builder) link(main *goPackage, packages []*goPackage, file string) error {
+	if err := moduleKind.Check(file); err != nil {
+		return err
+	}
 	linked := filepath.Join(b.work, "main.wasm")
 	targets := []string{main.ImportPath}
 	if main.ImportPath == "command-line-arguments" {

@@ -90,6 +90,8 @@ func readManifest(file string) *wasm.Manifest {
 	return wasm.ManifestOf(module)
 }
 
+var moduleKind = atomicfile.Satisfying("a module", func(module []byte) bool { return wasm.ManifestOf(module) != nil })
+
 // writeModule copies a linked module to its file, with a manifest.
 func (b *builder) writeModule(linked string, main *goPackage, packages []*goPackage, file string) error {
 	module, err := os.ReadFile(linked)
@@ -115,7 +117,7 @@ func (b *builder) writeModule(linked string, main *goPackage, packages []*goPack
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
-	return atomicfile.Write(file, manifest.AppendTo(module))
+	return atomicfile.Write(file, moduleKind, manifest.AppendTo(module))
 }
 
 // addSources records the files of a package that the user can edit: it is in the main module, the

@@ -4,6 +4,7 @@ package livecmd
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -212,8 +213,13 @@ func (r *report) add(failure *search.Failure, seeds ...string) *group {
 func unusedName(dir, kind string) string {
 	for n := 1; ; n++ {
 		name := filepath.Join(dir, fmt.Sprintf("%s-%d%s", filepath.Base(kind), n, command.LiveExtension))
-		if _, err := os.Lstat(name); err != nil {
-			return name
+		// Creating the file reserves the name against other processes, such as shards that share dir.
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+		if err == nil {
+			_ = file.Close() // nothing was written
+		}
+		if !errors.Is(err, os.ErrExist) {
+			return name // saving reports any other error
 		}
 	}
 }

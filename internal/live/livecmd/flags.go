@@ -25,6 +25,7 @@ import (
 	"molly/internal/live/option"
 	"molly/internal/live/search"
 	"molly/internal/live/workload"
+	"molly/viz/format"
 )
 
 // duration is a flag that also accepts a bare number in the unit that Maelstrom uses.
@@ -144,6 +145,7 @@ func (f *flags) register(c *cobra.Command) {
 	f.draw.Register(c, "the first failure")
 	f.draw.RegisterWidth(c)
 	set.StringVar(&f.lineage, "lineage", "", "draw the lineage of a lost value to `file`")
+	cli.Writes(set, "lineage", format.Figure)
 	cli.RegisterJSON(c, &f.json)
 
 	set.StringVar(&f.store, "store", "", "write the logs, history, results and plots of each run to `dir`")

@@ -43,7 +43,7 @@ func saveTrace(t *live.Trace, file string) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.Write(file, text)
+	return atomicfile.Write(file, atomicfile.Trace, text)
 }
 
 func (g *group) save(file string) error {

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"molly/internal/base/atomicfile"
 	"molly/internal/front/command"
 	"molly/internal/front/render/nodejson"
 	"molly/internal/live"
@@ -23,6 +24,9 @@ import (
 
 // traceName is the trace in the directory of a run.
 const traceName = "run" + command.LiveExtension
+
+// runDirLayout formats a time as the name of a run's directory.
+const runDirLayout = "20060102T150405.000Z0700"
 
 // A runDir has the files of one run, in Maelstrom's layout: STORE/WORKLOAD/TIME.
 type runDir struct {
@@ -41,7 +45,7 @@ func newRunDir(store string, c live.Config) (*runDir, error) {
 	}
 	d, err := &runDir{}, os.ErrExist
 	for at := time.Now(); errors.Is(err, os.ErrExist); at = at.Add(time.Millisecond) {
-		d.path = filepath.Join(parent, at.Format("20060102T150405.000Z0700"))
+		d.path = filepath.Join(parent, at.Format(runDirLayout))
 		err = os.Mkdir(d.path, 0o777)
 	}
 	if err != nil {
@@ -55,12 +59,19 @@ func newRunDir(store string, c live.Config) (*runDir, error) {
 	for _, dir := range []string{store, parent} {
 		link := filepath.Join(dir, "latest")
 		target, _ := filepath.Rel(dir, d.path) // d.path is inside dir
-		if _, err := os.Readlink(link); err == nil {
+		if isLinkToRun(link) {
 			_ = os.Remove(link)
 		}
 		_ = os.Symlink(target, link) // Windows needs a privilege; the report has the real path
 	}
 	return d, nil
+}
+
+// isLinkToRun reports whether a path is a link that newRunDir or Maelstrom made.
+func isLinkToRun(path string) bool {
+	target, _ := os.Readlink(path) // "" is no time
+	_, err := time.Parse(runDirLayout, filepath.Base(target))
+	return err == nil
 }
 
 // nodeLog appends to the log of a node. It never fails, which would break the node's pipe.
@@ -91,7 +102,7 @@ func (d *runDir) finish(t *live.Trace) error {
 		return cmp.Or(errs...)
 	}
 	write := func(name string, content []byte) {
-		errs = append(errs, os.WriteFile(filepath.Join(d.path, name), content, 0o666))
+		errs = append(errs, atomicfile.Write(filepath.Join(d.path, name), atomicfile.New, content))
 	}
 	draw := func(name string, s *scene.Scene) {
 		svg, _ := format.ByName("svg")

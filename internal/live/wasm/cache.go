@@ -39,7 +39,7 @@ func instrumentCached(module []byte, dir string) ([]byte, error) {
 	module, err := instrument(module)
 	if err == nil {
 		trimCache(dir, maxCacheSize)
-		_ = atomicfile.Write(file, module)
+		_ = atomicfile.Write(file, atomicfile.Any, module)
 	}
 	return module, err
 }

@@ -1,0 +1,13 @@
+package atomicfile
+
+import (
+	"bytes"
+
+	"github.com/natefinch/atomic"
+)
+
+// replace writes a file atomically. Package renameio does not support Windows, and package atomic
+// ignores the umask, which Windows does not have.
+func replace(path string, content []byte) error {
+	return atomic.WriteFile(path, bytes.NewReader(content))
+}
