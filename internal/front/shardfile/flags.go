@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly/internal/base/atomicfile"
 	"molly/internal/base/shard"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
@@ -31,6 +32,13 @@ func (f *Flags) Register(c *cobra.Command, work string) {
 		"print a hash of the settings and the target's version, and exit")
 	flagvalue.Complete(c, "shard")
 	usage.Flags(c, "Shards (docs/ci.md)", "shard", "shard-dir", "campaign-id")
+	next := c.PreRunE
+	c.PreRunE = func(c *cobra.Command, args []string) error {
+		if err := f.discardEarlier(); err != nil || next == nil {
+			return err
+		}
+		return next(c, args)
+	}
 }
 
 // Given reports whether any of the flags is set.
@@ -56,14 +64,19 @@ func (f *Flags) Begin(t *cli.Tool, c Campaign, settings any) (err error) {
 	if err := os.MkdirAll(f.Dir, 0o777); err != nil {
 		return fmt.Errorf("--shard-dir: %w", err)
 	}
+	return nil
+}
+
+// discardEarlier removes the shard's earlier result, which must not stand in for a run that fails
+// or is interrupted.
+func (f *Flags) discardEarlier() error {
+	if f.Dir == "" || f.Of == 0 || f.printID || atomicfile.Stored(f.path()) == nil {
+		return nil
+	}
 	if err := Kind.Check(f.path()); err != nil {
 		return fmt.Errorf("--shard-dir: %w", err)
 	}
-	// An earlier result must not stand in for this shard if it is interrupted.
-	if err := os.Remove(f.path()); !errors.Is(err, os.ErrNotExist) {
-		return err
-	}
-	return nil
+	return os.Remove(f.path())
 }
 
 func (f *Flags) path() string { return filepath.Join(f.Dir, Name(f.Shard)) }
