@@ -34,7 +34,7 @@ func gradeIn(output string) string {
 		return "error"
 	case found[1] == "counterexample":
 		return found[1]
-	case found[1] == "inconclusive", found[1] == "unknown":
+	case found[1] == "inconclusive":
 		return "inconclusive"
 	}
 	return "pass"

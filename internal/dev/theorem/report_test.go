@@ -15,7 +15,7 @@ func TestTextsNeedEachCondition(t *testing.T) {
 	const (
 		proof   = `{SPEC,"verdict":"proved",%s}`
 		scope   = `{SPEC,"chosen":{"evidence":{"scope":{%s}}}}`
-		unknown = "unknown: the search is incomplete\n"
+		unknown = "inconclusive: the search is incomplete\n"
 		// The commands and the other rows of a page must not stand in for a sentence.
 		scopeText = unknown + "Proved  safety%s\n  molly prove a.ded -D Top=3 --role client=c1\n"
 		headline  = "proved: it is safe%s\nNot covered  runs that exceed the cap n=3\n"
