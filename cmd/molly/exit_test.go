@@ -194,7 +194,7 @@ func TestTerminal(t *testing.T) {
 		return string(out)
 	}
 	out := terminal("molly verify delivery/ack --eot 8 --eff 7 --strategy exhaustive --timeout 1200ms")
-	if bar := regexp.MustCompile(`executions, [0-9.]+ s `); !bar.MatchString(out) || !strings.Contains(out, "\x1b[J\x1b[33;1munknown\x1b[0m") {
+	if bar := regexp.MustCompile(`executions, [0-9.]+ s `); !bar.MatchString(out) || !strings.Contains(out, "\x1b[J\x1b[33;1minconclusive\x1b[0m") {
 		t.Errorf("no bar, or one that stays, or no colour:\n%q", out)
 	}
 	out = terminal("molly run delivery/simple", "NO_COLOR=1")

@@ -13,6 +13,7 @@ import (
 
 	"molly/explore/perf"
 	"molly/internal/base/atomicfile"
+	"molly/internal/base/shell"
 	"molly/internal/front/render/perfview"
 	"molly/viz/format"
 	"molly/viz/scene"
