@@ -11,6 +11,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/explore"
+	"molly/internal/base/atomicfile"
+	"molly/internal/front/cli"
 	"molly/node"
 	"molly/node/script"
 	"molly/node/trace"
@@ -79,6 +81,7 @@ func (x *Explore) Register(f *pflag.FlagSet) {
 	f.IntVar(&x.Budget, "budget", defaultBudget,
 		"spend at most `N` events on finding a shortest violation")
 	f.StringVarP(&x.Output, "output", "o", "", "save the failing trace to `file`")
+	cli.Writes(f, "output", atomicfile.Trace)
 }
 
 // space returns the space that the flags describe. The error names the invalid flag.
@@ -269,13 +272,13 @@ func (s Subject) fewest(ctx context.Context, x *Explore, out *Explored) error {
 	return cmp.Or(unsaved, err)
 }
 
-// Hint returns advice on using the saved trace, or "".
-func (x *Explore) Hint(program string, r *Explored) string {
+// exploreHint returns advice on using the saved trace, or "".
+func (s *Set) exploreHint(x *Explore, r *Explored) string {
 	if r.Trace == nil && r.Undecided != nil && x.Output != "" {
 		return "saved " + x.Output + "\n"
 	}
 	if r.Trace == nil {
 		return ""
 	}
-	return hint(program, x.Output)
+	return s.savedHint(x.Output, r.Trace)
 }
