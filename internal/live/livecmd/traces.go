@@ -148,7 +148,8 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 		return err
 	}
 	if s.trace.Violation == nil {
-		if s.trace, err = e.ConfirmStall(ctx, s.trace); s.trace.Violation == nil {
+		s.trace, err = e.ConfirmStall(ctx, s.trace)
+		if s.trace.Violation == nil {
 			done()
 			return cmp.Or[error](s.excuseSlowStart(err, 0), cli.Exit(cli.Inconclusive,
 				s.file+": the run was inconclusive, and its replays show no violation"))

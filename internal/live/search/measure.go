@@ -103,7 +103,8 @@ func (e *Engine) retest(ctx context.Context, t *live.Trace) (Measurement, error)
 	m, err := e.Measure(ctx, t)
 	if err == nil && m.stalled != nil && m.Same == nil && m.Other == nil {
 		var confirmed *live.Trace
-		if confirmed, err = e.ConfirmStall(ctx, m.stalled); confirmed.Violation != nil {
+		confirmed, err = e.ConfirmStall(ctx, m.stalled)
+		if confirmed.Violation != nil {
 			m.Other = confirmed
 		}
 	}
