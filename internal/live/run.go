@@ -140,7 +140,7 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		intake: make([]intake, c.Nodes), written: make([]int64, c.Nodes),
 	}
 	r.trace.Config.Tap = Tap{}
-	r.stores.staleByType = c.Quiet
+	r.stores.staleByType = c.Quiet || !c.Exact() // stored deterministic runs must not change
 	r.trace.Stats.Applied, r.trace.Stats.SingleNode = map[string]bool{}, c.Nodes == 1
 	if customizer, ok := backend.(Customizer); ok {
 		r.workload, err = customizer.Customize(r.workload)
