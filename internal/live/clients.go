@@ -100,10 +100,11 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 	ref := r.record(Event{Kind: Invoke, Node: node, Input: in.ID, Text: op.String()})
 	r.invocations[call.Call] = ref
 	var problem string
+	loss, lost := r.replyLoss(in), false
 	complete := func(outcome history.Type, value json.RawMessage, answered bool) {
 		r.record(Event{
 			Kind: Complete, Node: node, Input: in.ID, Ref: ref, Text: string(outcome), Body: value,
-			Error: problem,
+			Error: problem, ReplyLost: lost,
 		})
 		then(add(history.Event{Type: outcome, ID: id, Value: value}), answered)
 	}
@@ -123,6 +124,13 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 		outcome, value, err := r.workload.Reply(op, reply)
 		if err != nil {
 			r.fail(in.Node, "sent an invalid reply to %s: %v\n  %.200s", op.F, err, reply)
+			return
+		}
+		if loss != nil { // the client gives up at once, because a timeout would only keep it idle
+			lost = true
+			r.lostReplies++
+			r.trace.Stats.AddEffect(loss)
+			complete(history.Unknown, nil, true)
 			return
 		}
 		if outcome == history.OK {

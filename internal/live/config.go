@@ -60,6 +60,8 @@ type Config struct {
 	Availability float64 `json:"availability,omitempty"`
 	// Maelstrom keeps the verdict of Maelstrom's checker for a lost commit.
 	Maelstrom bool `json:"maelstrom,omitempty"`
+	// Accept has the kinds of findings that are counted instead of reported.
+	Accept []string `json:"accept,omitempty"`
 
 	Epsilon   time.Duration `json:"epsilon"`              // how long a replay waits for a late event
 	LogEvents []string      `json:"log_events,omitempty"` // patterns of log lines to record
@@ -183,7 +185,7 @@ func (c Config) Validate() error {
 	}
 	return cmp.Or(
 		option.OneOf("workload", c.Workload, workloads),
-		c.validateModels(), c.validateNames(),
+		c.validateModels(), c.validateNames(), c.validateAccepted(),
 		option.OneOf("topology", c.Topology, workload.Topologies),
 		option.OneOf("latency-dist", c.LatencyDist, LatencyDists),
 		positive("init-timeout", c.InitTimeout), positive("request-timeout", c.RequestTimeout),

@@ -13,8 +13,9 @@ import (
 
 const (
 	fileFormat = "molly-live"
-	// Version 2 adds the faults and events of the simulator. Other traces keep version 1.
-	fileVersion = 2
+	// Version 2 adds the faults and events of the simulator, and version 3 Config.Accept and the
+	// ExternalFaults. A trace has the oldest version that suffices.
+	fileVersion = 3
 )
 
 // header is the first line of a file. One line for each input and each event follows.
@@ -33,7 +34,10 @@ func (t *Trace) Encode() ([]byte, error) {
 	e.SetEscapeHTML(false)
 	version := 1
 	if t.Config.Simulate {
-		version = fileVersion
+		version = 2
+	}
+	if len(t.Config.Accept) > 0 || slices.ContainsFunc(t.Inputs, Input.isExternal) {
+		version = 3
 	}
 	err := e.Encode(header{fileFormat, version, t, len(t.Inputs), len(t.Events)})
 	for _, in := range t.Inputs {

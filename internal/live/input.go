@@ -73,7 +73,7 @@ func (in Input) Targets(c Config) (nodes []int) {
 		for n := range c.Nodes {
 			nodes = append(nodes, n)
 		}
-	case in.Op == nil && !slices.Contains(faultLayers[0], in.Fault):
+	case in.Op == nil && !in.AffectsNetwork() && !in.isExternal():
 		nodes = []int{in.Node}
 	}
 	return nodes
@@ -122,6 +122,12 @@ func (in Input) Describe(c Config) string {
 		return "connection resets"
 	case Duplicate:
 		return "message duplication"
+	case ServiceLoss:
+		return "loss of service messages"
+	case ServiceDelay:
+		return "delay of service messages"
+	case ReplyLoss:
+		return "loss of replies to clients"
 	}
 	return "message " + in.Fault
 }
@@ -156,6 +162,8 @@ func (in Input) validate(c Config) error {
 		return nil
 	case in.Until <= in.At:
 		return errors.New("a fault must end after it begins")
+	case slices.Contains(c.ExternalFaults(), in.Fault):
+		return nil
 	case c.Simulate:
 		return checkFault(in.Fault, SimulatedFaults)
 	}

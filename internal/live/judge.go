@@ -48,13 +48,13 @@ func (r *run) judge() {
 		v.Stalled = audit.Probe(func(string) bool { return true })
 	}
 	if v.Stalled == "" {
-		v = audit.Run()
+		v = audit.RunAccepting(r.accepted)
 	}
 	r.trace.Stats.Serving = v.Serving
 	switch stats, patience := &r.trace.Stats, max(r.Settle, r.Patience); {
 	case r.stopped():
 	case v.Anomaly != nil:
-		if r.Revision > 0 {
+		if r.Revision > 0 && !r.accepted.Has(check.StaleRead) { // then the kind is the diagnosis
 			r.diagnose(audit, v.Anomaly)
 		}
 		r.report(v.Anomaly, v.Late)
@@ -155,7 +155,8 @@ func (r *run) checkPrefix(n int, compute func(func())) {
 // unavailable returns an anomaly if too few operations succeeded. It prefers one of the workload.
 func (r *run) unavailable() *check.Anomaly {
 	ops, ok := r.history.Operations(), r.trace.Stats.OK
-	if len(ops) == 0 || float64(ok)/float64(len(ops)) >= r.Availability {
+	total := len(ops) - r.lostReplies // the nodes are not to blame for those
+	if total == 0 || float64(ok)/float64(total) >= r.Availability {
 		return nil
 	}
 	if a, _ := r.workload.Check(workload.History{Ops: ops, Models: r.Models()}); a != nil {
@@ -163,7 +164,7 @@ func (r *run) unavailable() *check.Anomaly {
 	}
 	a := &check.Anomaly{Kind: "unavailable", Text: strings.TrimSpace(fmt.Sprintf(
 		"%d of %d operations succeeded, but the required availability is %.4g%%\n%s",
-		ok, len(ops), 100*r.Availability, r.trace.Stats.LastError))}
+		ok, total, 100*r.Availability, r.trace.Stats.LastError))}
 	for _, op := range ops {
 		if op.Outcome != history.OK {
 			a.Ops = append(a.Ops, op)

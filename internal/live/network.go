@@ -34,7 +34,7 @@ type message struct {
 	stale   bool     // see Event.Stale
 }
 
-// faultable reports whether network faults apply. As in Maelstrom, services are always reachable.
+// faultable reports whether the faults of the network between nodes apply.
 func (m *message) faultable() bool { return m.from >= 0 && m.to >= 0 && m.from != m.to }
 
 // receive handles a line of a node's standard output.
@@ -117,8 +117,9 @@ func (r *run) latency(m *message) time.Duration {
 			r.trace.Stats.AddEffect(f)
 		}
 	}
-	d := r.DrawLatency(m.random, delayed)
-	if delayed {
+	extra := r.serviceDelay(m)
+	d := r.DrawLatency(m.random, delayed) + extra
+	if delayed || extra > 0 {
 		r.delayed = max(r.delayed, r.now()+d)
 	}
 	if r.Exact() {
@@ -139,7 +140,11 @@ func (r *run) route(m *message, strikes func(*Input) bool) {
 	}
 	for _, f := range r.faults {
 		switch {
-		case !m.faultable() || e.Kind == Drop:
+		case e.Kind == Drop:
+		case f.Fault == ServiceLoss && r.onServiceLink(m) && strikes(f):
+			e.Kind, e.Input = Drop, f.ID
+			r.trace.Stats.AddEffect(f)
+		case !m.faultable():
 		case f.Cuts(m.from, m.to), f.Fault == Loss && strikes(f):
 			e.Kind, e.Input = Drop, f.ID
 			r.trace.Stats.AddEffect(f)

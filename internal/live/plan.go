@@ -31,7 +31,7 @@ type Plan struct {
 // Validate reports the first invalid setting by the name of its flag.
 func (p Plan) Validate() error {
 	for _, fault := range p.Faults {
-		if err := option.OneOf("nemesis", fault, SimulatedFaults); err != nil {
+		if err := option.OneOf("nemesis", fault, slices.Concat(SimulatedFaults, ExternalFaults)); err != nil {
 			return err
 		}
 	}
@@ -65,7 +65,7 @@ func (p Plan) Inputs(c Config) []Input {
 		// Swarm testing (Groce et al., 2012): a run with all kinds would rarely repeat any of them.
 		r.Shuffle(len(kinds), func(i, j int) { kinds[i], kinds[j] = kinds[j], kinds[i] })
 		kinds = kinds[:1+r.IntN(len(kinds))]
-		for _, layer := range faultLayers {
+		for _, layer := range append(slices.Clip(faultLayers), ExternalFaults) {
 			absent := func(kind string) bool { return !slices.Contains(kinds, kind) }
 			addRandom(slices.DeleteFunc(slices.Clone(layer), absent))
 		}

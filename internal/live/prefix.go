@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"molly/history"
+	"molly/internal/live/check"
 	"molly/internal/live/workload"
 )
 
@@ -24,11 +25,14 @@ func (t *Trace) Prefix() *Trace {
 	if !ok || w.Check == nil {
 		return nil
 	}
+	accepted := &check.Acceptance{Kinds: t.Config.Accept}
+	w = w.Accepting(accepted)
 	anomaly, _ := w.Check(workload.History{Ops: ops, Models: t.Config.Models()}) // undecided is no violation
 	if anomaly == nil || anomaly.Legal {
 		return nil
 	}
 	prefix.Violation = prefix.violationOf(anomaly, invocations)
+	prefix.Accepted = t.Config.CountAccepted(accepted.Counts)
 	prefix.scheduled = t.scheduled[:min(end, len(t.scheduled))]
 	sendFollows := slices.ContainsFunc(t.Events[end:], func(e Event) bool { return e.Kind == Send })
 	prefix.Truncated = t.Truncated && !sendFollows

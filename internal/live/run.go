@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"molly/history"
+	"molly/internal/live/check"
 	"molly/internal/live/workload"
 )
 
@@ -19,6 +20,7 @@ type run struct {
 	ctx      context.Context
 	backend  Backend
 	workload *workload.Workload
+	accepted *check.Acceptance
 	trace    *Trace
 	err      error
 
@@ -52,6 +54,7 @@ type run struct {
 	invocations map[int]int       // by Operation.Call: the index of its event
 	finalErrors map[string]string // by node: the latest error reply to a final read
 	delivered   int               // lines, which numbers them
+	lostReplies int
 }
 
 type status int
@@ -97,6 +100,8 @@ func Run(ctx context.Context, open Opener, c Config, inputs []Input, script Scri
 	if simulator, ok := r.backend.(Simulator); ok {
 		simulator.Finish()
 	}
+	r.trace.Accepted = c.CountAccepted(r.accepted.Counts)
+	r.trace.Stats.addAccepted(r.trace.Accepted)
 	r.trace.Stats.Unchecked = r.workload.Unchecked
 	r.trace.Stats.Duration = r.now()
 	r.trace.Stats.OutOfMemory = r.outOfMemory()
@@ -142,6 +147,8 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		backend.Close()
 		return nil, err
 	}
+	r.accepted = &check.Acceptance{Kinds: c.Accept}
+	r.workload = r.workload.Accepting(r.accepted)
 	for _, pattern := range c.LogEvents {
 		r.patterns = append(r.patterns, regexp.MustCompile(pattern))
 	}

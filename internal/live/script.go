@@ -72,7 +72,7 @@ func (m mask) key(e Event) string {
 func (t *Trace) Script(inputs []Input) Script {
 	all, kept := mask{inputs: ByID(t.Inputs)}, newMask(t.Config, inputs)
 	removed := func(id int) bool { return id != 0 && kept.inputs[id] == nil }
-	causes := t.causes()
+	causes, released := t.causes(), t.releasedCalls(kept.inputs)
 	script := Script{}
 	scripted := map[int]bool{} // the messages of the script, by Ref
 	first := slices.IndexFunc(t.Events, func(e Event) bool { return e.Kind == Ready })
@@ -83,7 +83,8 @@ func (t *Trace) Script(inputs []Input) Script {
 		case Invoke, Begin, End:
 			keep = kept.inputs[s.Input] != nil
 		case Complete:
-			s.key, keep = kept.key(s.Event), !removed(s.Input) && s.Text != string(history.Unknown)
+			answered := s.Text != string(history.Unknown) || s.ReplyLost
+			s.key, keep = kept.key(s.Event), !removed(s.Input) && answered
 		case Log, Ready:
 			s.key = kept.key(s.Event)
 		case Print, State, Note:
@@ -100,6 +101,7 @@ func (t *Trace) Script(inputs []Input) Script {
 			if request, ok := t.Request(s.Ref); ok {
 				s.request, keep = request, s.isMessage() && scripted[request]
 			}
+			keep = keep && !released[s.Ref]
 			scripted[s.Ref] = keep
 		}
 		if keep {

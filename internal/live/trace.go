@@ -21,6 +21,8 @@ type Trace struct {
 	// Expected marks a known violation, which a replay must reproduce.
 	Expected bool   `json:"expected,omitempty"`
 	Rates    []Rate `json:"rates,omitempty"` // best first
+	// Accepted counts the findings of each kind in Config.Accept.
+	Accepted map[string]int `json:"accepted,omitempty"`
 
 	Inputs []Input `json:"-"`
 	Events []Event `json:"-"`
@@ -140,6 +142,8 @@ type Event struct {
 	Error string          `json:"error,omitempty"` // the text of an error reply, in a Complete event
 	// Stale marks the Send of an answer that a service has taken from an old version of the key.
 	Stale bool `json:"stale,omitempty"`
+	// ReplyLost marks the Complete of an operation whose reply ReplyLoss has dropped.
+	ReplyLost bool `json:"reply_lost,omitempty"`
 }
 
 // Stats summarizes runs. Final reads do not count as operations.
@@ -170,6 +174,7 @@ type Stats struct {
 	SingleNode   bool              `json:",omitempty"`
 	LacksCAS     bool              `json:",omitempty"` // the nodes answered that they do not support cas
 	Deviations   map[string]string `json:",omitempty"` // from Maelstrom's protocol: an example of each kind
+	Accepted     map[string]int    `json:",omitempty"` // by kind in Config.Accept: the findings
 
 	Unchecked  bool            `json:",omitempty"` // the workload has no checker
 	Coverage   *node.Coverage  `json:",omitempty"` // of the assertions and conditions in a simulation
@@ -208,6 +213,7 @@ func (s *Stats) Add(run Stats) {
 	for kind, example := range run.Deviations {
 		s.addDeviation(kind, example)
 	}
+	s.addAccepted(run.Accepted)
 	s.SingleNode = s.SingleNode || run.SingleNode
 	s.LacksCAS = s.LacksCAS || run.LacksCAS
 	union(s.Applied, run.Applied)

@@ -97,14 +97,7 @@ func Unique(ops []history.Operation) *Anomaly {
 // Registers checks that each key is a linearizable register. It returns an error if it finds no
 // anomaly and some key is too expensive to check.
 func Registers(ops []history.Operation) (found *Anomaly, undecided error) {
-	var keys []string
-	byKey := map[string][]history.Operation{}
-	for _, op := range ops {
-		if byKey[op.Key] == nil {
-			keys = append(keys, op.Key)
-		}
-		byKey[op.Key] = append(byKey[op.Key], op)
-	}
+	keys, byKey := groupByKey(ops)
 	for _, key := range keys {
 		if ok, err := history.Register().Linearizable(byKey[key], key); err != nil {
 			undecided = err
@@ -113,6 +106,18 @@ func Registers(ops []history.Operation) (found *Anomaly, undecided error) {
 		}
 	}
 	return nil, undecided
+}
+
+// groupByKey also returns the keys in the order of their first operations.
+func groupByKey(ops []history.Operation) (keys []string, byKey map[string][]history.Operation) {
+	byKey = map[string][]history.Operation{}
+	for _, op := range ops {
+		if byKey[op.Key] == nil {
+			keys = append(keys, op.Key)
+		}
+		byKey[op.Key] = append(byKey[op.Key], op)
+	}
+	return keys, byKey
 }
 
 // nonlinearizable reports the shortest prefix of the history that has no linearization.

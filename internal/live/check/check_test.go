@@ -110,7 +110,7 @@ func TestSet(t *testing.T) {
 			h[i].F, h[i].Input = "add", value(i)
 		}
 		read := someOf(r, len(h))
-		return check.Set(append(h, finalRead(read)...), finalRead(read)), anyOrder(nil, h, func(order ops) bool {
+		return check.Set(append(h, finalRead(read)...), finalRead(read), nil), anyOrder(nil, h, func(order ops) bool {
 			return slices.EqualFunc(order, read, func(op history.Operation, v int) bool { return op.Input == value(v) })
 		})
 	})
@@ -191,10 +191,10 @@ func TestLogs(t *testing.T) {
 				}
 			}
 			if legal && slices.Equal(suffix, polled) {
-				return check.Logs(h), true
+				return check.Logs(h, nil), true
 			}
 		}
-		return check.Logs(h), false
+		return check.Logs(h, nil), false
 	})
 }
 
@@ -232,6 +232,6 @@ func TestCommittedOffsets(t *testing.T) {
 				})
 			}
 		}
-		return check.Logs(append(all, h...)), legal
+		return check.Logs(append(all, h...), nil), legal
 	})
 }

@@ -16,7 +16,7 @@ const LostValue = "lost-value"
 // Set checks a grow-only set. Reads may only return values that were added, each once, and every
 // final read must have every acknowledged value. The Client of an operation names its replica. A
 // value that no final read has is exempt if its replica crashed, that is, has no final read.
-func Set(ops, final []history.Operation) *Anomaly {
+func Set(ops, final []history.Operation, accepted *Acceptance) *Anomaly {
 	added := map[history.Value]history.Operation{}
 	for _, op := range ops {
 		if _, again := added[op.Input]; !again && op.F != history.Read && op.Outcome != history.Fail {
@@ -35,7 +35,10 @@ func Set(ops, final []history.Operation) *Anomaly {
 				return anomaly("unexpected-value", withMismatch(text, v, slices.Sorted(maps.Keys(added))...), op)
 			}
 			if lastRead[add.Input] == op.Return {
-				return anomaly("duplicate-value", fmt.Sprintf("a read at %s has %s twice", op.Client, v), add, op)
+				a := anomaly("duplicate-value", fmt.Sprintf("a read at %s has %s twice", op.Client, v), add, op)
+				if accepted.Filter(a) != nil {
+					return a
+				}
 			}
 			lastRead[add.Input] = op.Return
 		}
@@ -70,7 +73,7 @@ func Set(ops, final []history.Operation) *Anomaly {
 		}
 	}
 	tally.acknowledged = len(lost)
-	return tally.anomaly()
+	return accepted.Filter(tally.anomaly())
 }
 
 // Counter checks that each final read is the sum of the acknowledged deltas and a subset of the

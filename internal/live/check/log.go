@@ -70,7 +70,7 @@ func Delivered(ops, final []history.Operation) *Anomaly {
 }
 
 // Logs checks Kafka-style logs with unique messages. Offsets may be sparse and polls may be stale.
-func Logs(ops []history.Operation) *Anomaly {
+func Logs(ops []history.Operation, accepted *Acceptance) *Anomaly {
 	entries := map[string][]logEntry{}
 	sends := map[int]history.Operation{}
 	previous := map[[2]string]history.Operation{} // by client and key
@@ -95,8 +95,10 @@ func Logs(ops []history.Operation) *Anomaly {
 			if p, ok := previous[producer]; ok && Decode[int](p.Output) > offset {
 				a := anomaly("nonmonotonic-send", fmt.Sprintf("%s got offset %d of %s after offset %s",
 					op.Client, offset, op.Key, p.Output), p, op)
-				a.Cause = reusedOffset(op.Key, ops)
-				return a
+				if accepted.Filter(a) != nil {
+					a.Cause = reusedOffset(op.Key, ops)
+					return a
+				}
 			}
 			previous[producer] = op
 			entries[op.Key] = append(entries[op.Key], logEntry{offset, Decode[int](op.Input), op})
@@ -116,8 +118,8 @@ func Logs(ops []history.Operation) *Anomaly {
 		log = slices.CompactFunc(log, func(a, b logEntry) bool {
 			return a.offset == b.offset && a.message == b.message
 		})
-		a := cmp.Or(checkEntries(key, log, sends), checkPolls(key, log, polls[key]),
-			checkCommits(key, log, commits[key]))
+		a := cmp.Or(checkEntries(key, log, sends, accepted), checkPolls(key, log, polls[key], accepted),
+			checkCommits(key, log, commits[key], accepted))
 		if a != nil {
 			a.Key = key
 			return a
@@ -147,7 +149,7 @@ func inconsistentOffset(key string, a, b logEntry) *Anomaly {
 		a.offset, key, a.message, b.message), a.witness, b.witness)
 }
 
-func checkEntries(key string, log []logEntry, sends map[int]history.Operation) *Anomaly {
+func checkEntries(key string, log []logEntry, sends map[int]history.Operation, accepted *Acceptance) *Anomaly {
 	seen := map[int]logEntry{}
 	for i, e := range log {
 		if send, ok := sends[e.message]; !ok || send.Key != key {
@@ -158,15 +160,18 @@ func checkEntries(key string, log []logEntry, sends map[int]history.Operation) *
 			return inconsistentOffset(key, log[i-1], e)
 		}
 		if first, ok := seen[e.message]; ok {
-			return anomaly("duplicate-value", fmt.Sprintf("%s contains %d at offsets %d and %d",
+			a := anomaly("duplicate-value", fmt.Sprintf("%s contains %d at offsets %d and %d",
 				key, e.message, first.offset, e.offset), first.witness, e.witness)
+			if accepted.Filter(a) != nil {
+				return a
+			}
 		}
 		seen[e.message] = e
 	}
 	return nil
 }
 
-func checkPolls(key string, log []logEntry, polls []keyPoll) *Anomaly {
+func checkPolls(key string, log []logEntry, polls []keyPoll, accepted *Acceptance) *Anomaly {
 	for _, p := range polls {
 		poll, from := p.op, p.from
 		next, _ := slices.BinarySearchFunc(log, from, func(e logEntry, offset int) int {
@@ -177,10 +182,14 @@ func checkPolls(key string, log []logEntry, polls []keyPoll) *Anomaly {
 				return anomaly("nonmonotonic-poll", fmt.Sprintf(
 					"a poll of %s from offset %d went back to offset %d", key, from, pair[0]), poll)
 			}
-			if e := log[next]; pair[0] > e.offset {
-				return anomaly("poll-skip", fmt.Sprintf(
+			for ; pair[0] > log[next].offset; next++ { // the log has the offset of every pair
+				e := log[next]
+				a := anomaly("poll-skip", fmt.Sprintf(
 					"a poll of %s from offset %d skipped %d at offset %d", key, from, e.message, e.offset),
 					e.witness, poll)
+				if accepted.Filter(a) != nil {
+					return a
+				}
 			}
 			next++
 		}
@@ -190,7 +199,7 @@ func checkPolls(key string, log []logEntry, polls []keyPoll) *Anomaly {
 
 // checkCommits finds a listed offset from which a consumer would miss an entry that no client has
 // committed. A stale offset is legal, because it only makes the consumer repeat entries.
-func checkCommits(key string, log []logEntry, ops []history.Operation) *Anomaly {
+func checkCommits(key string, log []logEntry, ops []history.Operation, accepted *Acceptance) *Anomaly {
 	lists := slices.DeleteFunc(slices.Clone(ops), func(op history.Operation) bool {
 		return op.F != "list_committed_offsets" || op.Outcome != history.OK
 	})
@@ -205,9 +214,12 @@ func checkCommits(key string, log []logEntry, ops []history.Operation) *Anomaly 
 			}
 		}
 		if listed, ok := Decode[Offsets](list.Output)[key]; ok && len(log) > 0 && log[0].offset < listed {
-			return anomaly("uncommitted-offset", fmt.Sprintf(
+			a := anomaly("uncommitted-offset", fmt.Sprintf(
 				"the committed offset of %s was listed as %d, but no client had committed %d at offset %d",
 				key, listed, log[0].message, log[0].offset), log[0].witness, list)
+			if accepted.Filter(a) != nil {
+				return a
+			}
 		}
 	}
 	return nil

@@ -18,7 +18,7 @@ func TestLostValuesAreCounted(t *testing.T) {
 		final = append(final, history.Operation{Client: node, F: history.Read, Output: value(values)})
 	}
 	const want = "missing from n1\n3 of 4 acknowledged values are lost: n0 lacks 2, n1 lacks 1"
-	a := check.Set(adds, final)
+	a := check.Set(adds, final, nil)
 	if a.Lost != 3 || !slices.Equal(a.Nodes, []string{"n0", "n1"}) || !strings.HasSuffix(a.Text, want) {
 		t.Errorf("got %+v", a)
 	}
@@ -29,7 +29,7 @@ func TestZeroIsTheLastExample(t *testing.T) {
 	final := ops{{Client: "n0", F: history.Read, Output: value([]int{})}}
 	for v, want := range []string{"acknowledged 0,", "acknowledged 1,", "acknowledged 1,"} {
 		adds = append(adds, history.Operation{Client: "n0", F: "add", Input: value(v), Outcome: history.OK})
-		if a := check.Set(adds, final); a.Lost != len(adds) || !strings.Contains(a.Text, want) {
+		if a := check.Set(adds, final, nil); a.Lost != len(adds) || !strings.Contains(a.Text, want) {
 			t.Errorf("got %+v, want %q", a, want)
 		}
 	}

@@ -99,7 +99,7 @@ func Durable(ops, final []history.Operation, nodes int, lists bool) (diverged *A
 				return (!lists && len(r.values) > 0) || slices.Contains(r.values, m.Values[0])
 			}
 			if all := reads[m.Key]; m.F != "r" && len(all) >= max(1, nodes) && !slices.ContainsFunc(all, has) {
-				a := anomaly("lost-write", fmt.Sprintf("the write of %d to key %d was acknowledged, but no "+
+				a := anomaly(LostWrite, fmt.Sprintf("the write of %d to key %d was acknowledged, but no "+
 					"node has it", m.Values[0], m.Key), op, all[0].op)
 				a.Transient = true
 				return a.onKey(m.Key)

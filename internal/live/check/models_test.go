@@ -76,10 +76,10 @@ func TestRepeatedSetValues(t *testing.T) {
 	add := history.Operation{Client: "n0", F: "add", Input: "1", Outcome: history.OK}
 	refused := add
 	refused.Outcome = history.Fail
-	if a := check.Set(append(ops{add, add, refused}, finalRead([]int{1})...), finalRead([]int{1})); a != nil {
+	if a := check.Set(append(ops{add, add, refused}, finalRead([]int{1})...), finalRead([]int{1}), nil); a != nil {
 		t.Error(a)
 	}
-	if a := check.Set(append(ops{add, add}, finalRead([]int{1, 1})...), nil); a == nil || a.Kind != "duplicate-value" {
+	if a := check.Set(append(ops{add, add}, finalRead([]int{1, 1})...), nil, nil); a == nil || a.Kind != "duplicate-value" {
 		t.Error(a)
 	}
 }

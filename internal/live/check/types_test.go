@@ -15,7 +15,7 @@ func TestAnomaliesNameWrongTypes(t *testing.T) {
 	register, _ := Registers(ops)
 	echo := Echo(ops[:1])
 	ops[1].Output = `["7"]`
-	for _, a := range []*Anomaly{register, echo, Set(ops, nil)} {
+	for _, a := range []*Anomaly{register, echo, Set(ops, nil, nil)} {
 		if a == nil || !strings.HasSuffix(a.Text, "\n"+`the types differ: "7" is a string, but 7 is a number`) {
 			t.Errorf("got %+v", a)
 		}

@@ -78,7 +78,7 @@ const version = 1
 var OptionNames = strings.Fields("workload nodes time-limit rate concurrency consistency-models " +
 	"availability key-count max-writes-per-key max-txn-length no-cas topology nemesis nemesis-interval " +
 	"runs seed replays epsilon log-event init-timeout request-timeout settle max-messages latency " +
-	"latency-dist never strict-disk")
+	"latency-dist never strict-disk accept-finding")
 
 // Option is a value or a list of values.
 type Option struct {

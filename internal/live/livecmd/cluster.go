@@ -98,8 +98,10 @@ func (f *flags) resolveFaults(set *pflag.FlagSet) error {
 	case "none", "no":
 		plan.Faults = nil
 	case "all":
-		plan.Faults, f.search.AllFaults = available, true
+		f.search.AllFaults = true
 	}
+	plan.Faults = expandAll(plan.Faults, available)
+	available = slices.Concat(available, c.ExternalFaults())
 	for _, fault := range plan.Faults {
 		if !slices.Contains(available, fault) {
 			return unavailableFault(*c, fault, available)
@@ -116,6 +118,8 @@ func unavailableFault(c live.Config, fault string, available []string) error {
 	problem := option.Unlisted(fault, available)
 	if slices.Contains(live.SimulatedFaults, fault) {
 		problem += "; " + fault + " needs the simulator (docs/simulator.md)"
+	} else if (live.Input{Fault: fault}).AffectsServices() {
+		problem += "; only Maelstrom programs use services"
 	} else {
 		problem += ", all or none"
 	}

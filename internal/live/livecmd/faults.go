@@ -25,6 +25,17 @@ func availableFaults(c live.Config) []string {
 	return live.Faults
 }
 
+// expandAll replaces the word "all" in a list of faults.
+func expandAll(kinds, all []string) []string {
+	if !slices.Contains(kinds, "all") {
+		return kinds
+	}
+	others := slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool {
+		return kind == "all" || slices.Contains(all, kind)
+	})
+	return slices.Concat(all, others)
+}
+
 // diversify varies the load and the faults that the user has left to the defaults of molly live.
 func (f *flags) diversify(set *pflag.FlagSet) {
 	c, plan := f.config, &f.search.Plan
@@ -50,10 +61,17 @@ func (f *flags) diversify(set *pflag.FlagSet) {
 	})
 }
 
-// untriedFaults returns the kinds of faults that the backend has, but that no run applied.
-func untriedFaults(c live.Config, s live.Stats) []string {
+// untriedFaults returns the kinds of faults that the backend has, but that no run applied. Of the
+// external kinds, it has the selected ones, and those of services if the nodes use any.
+func untriedFaults(c live.Config, s live.Stats, selected []string) []string {
 	if s.Faults > 0 && len(s.Applied) == 0 { // the shards of early releases do not record the kinds
 		return nil
 	}
-	return slices.DeleteFunc(c.Applicable(availableFaults(c)), func(kind string) bool { return s.Applied[kind] })
+	kinds := c.Applicable(availableFaults(c))
+	for _, kind := range c.ExternalFaults() {
+		if slices.Contains(selected, kind) || (s.ServiceMessages > 0 && live.Input{Fault: kind}.AffectsServices()) {
+			kinds = append(kinds, kind)
+		}
+	}
+	return slices.DeleteFunc(kinds, func(kind string) bool { return s.Applied[kind] })
 }

@@ -7,6 +7,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -170,11 +171,14 @@ func (f *flags) register(c *cobra.Command) {
 		"kafka, txn: retire a key after `N` writes (default: 128)")
 	set.IntVar(&plan.MaxTxnLength, "max-txn-length", 4, "put at most `N` steps in a transaction")
 	set.BoolVar(&config.NoCAS, "no-cas", false, "lin-kv: only read and write, for servers without compare-and-set")
+	set.StringSliceVar(&config.Accept, "accept-finding", nil,
+		"count findings of these `kinds`, such as stale-read, and check the rest of the history")
 	usage.Flags(c, "Workload", "node-count", "rate", "concurrency", "topology", "consistency-models", "isolate",
-		"availability", "key-count", "max-writes-per-key", "max-txn-length", "no-cas")
+		"availability", "key-count", "max-writes-per-key", "max-txn-length", "no-cas", "accept-finding")
 
 	set.StringSliceVar(&plan.Faults, "nemesis", plan.Faults,
-		"`faults` to inject: "+list(live.Faults)+", all or none (more in docs/simulator.md)")
+		"`faults` to inject: "+list(live.Faults)+", all or none; by name also "+list(live.ExternalFaults)+
+			" (more in docs/simulator.md)")
 	seconds(&plan.Interval, "nemesis-interval", "mean duration of a fault (default: a third of --time-limit)")
 	set.Var(duration{&config.Latency, time.Millisecond}, "latency", "mean message latency; a number is in ms")
 	set.StringVar(&config.LatencyDist, "latency-dist", config.LatencyDist,
@@ -220,7 +224,7 @@ func (f *flags) register(c *cobra.Command) {
 	flagvalue.Complete(c, "workload", workload.Names()...)
 	flagvalue.Complete(c, "topology", workload.Topologies...)
 	flagvalue.Complete(c, "consistency-models", check.Isolations...)
-	flagvalue.Complete(c, "nemesis", live.SimulatedFaults...)
+	flagvalue.Complete(c, "nemesis", slices.Concat(live.SimulatedFaults, live.ExternalFaults)...)
 	flagvalue.Complete(c, "latency-dist", live.LatencyDists...)
 	flagvalue.Complete(c, "strategy", "random", "ldfi")
 }
@@ -272,6 +276,8 @@ func (f *flags) complete(set *pflag.FlagSet, args []string) error {
 	if perNode {
 		c.Clients *= c.Nodes
 	}
+	c.Accept = acceptedKinds(c.Accept)
+	plan.ShortKeys = slices.Contains(c.Accept, check.StaleRead)
 	c.Consistency = strings.Join(splitList(f.models...), ",")
 	switch {
 	case f.search.Crash && f.strategy != "ldfi":

@@ -87,7 +87,7 @@ func (r *report) document() nodejson.Live {
 	doc := nodejson.Live{
 		Schema: nodejson.Schema, Workload: r.config.Workload, Nodes: r.config.Nodes,
 		Verdict: "passed", Reason: cli.Classify(r.err).Text, Failures: []nodejson.LiveFailure{},
-		Store: r.store,
+		Store: r.store, Accepted: r.accepted(),
 	}
 	if r.search != nil {
 		doc.Search, doc.Reason = summarize(r.strategy, r.search), cmp.Or(doc.Reason, r.search.Gap)
@@ -96,7 +96,7 @@ func (r *report) document() nodejson.Live {
 	if doc.Reason != "" {
 		doc.Verdict = "inconclusive"
 	} else if r.search != nil && len(r.groups) == 0 {
-		doc.Search.Untried = untriedFaults(r.config, r.search.Stats)
+		doc.Search.Untried = untriedFaults(r.config, r.search.Stats, r.faults)
 	}
 	for _, g := range r.groups {
 		f := nodejson.LiveFailure{

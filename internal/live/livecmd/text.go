@@ -58,6 +58,7 @@ func printReport(t *cli.Tool, r *report) {
 		}
 		printFailure(t, g)
 	}
+	printAcceptance(t, r, doc.Accepted)
 	switch {
 	case r.search == nil:
 	case r.undecided != nil:
@@ -67,12 +68,11 @@ func printReport(t *cli.Tool, r *report) {
 		t.Printf("Inconclusive: %s\n", doc.Reason)
 	case len(r.groups) > 0:
 	case r.search.Exhausted:
-		t.Printf("No violation found, and the observed lineage suggests no further faults. " +
-			"This is not a proof.\n")
+		t.Printf("%s, and the observed lineage suggests no further faults. This is not a proof.\n", noViolation(r.config))
 	case r.config.Idle > 0 && r.config.Workload != workload.Custom:
-		t.Printf("No violation found. With --rate 0, only the final operations were checked.\n")
+		t.Printf("%s. With --rate 0, only the final operations were checked.\n", noViolation(r.config))
 	default:
-		t.Printf("No violation found.\n")
+		t.Printf("%s.\n", noViolation(r.config))
 	}
 	if doc.Search != nil {
 		printUntried(t, r, doc.Search.Untried)

@@ -221,6 +221,9 @@ func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept b
 	default:
 		r.Summary = absence
 	}
+	if kinds := t.Config.Accept; len(kinds) > 0 {
+		r.Summary += " (accepting " + strings.Join(kinds, " and ") + ")"
+	}
 	if !accept || !r.Status.Failed() {
 		return nil
 	}

@@ -65,7 +65,11 @@ func (r *Result) whyNotApplied(kind string, o Options) string {
 	case !injected:
 		return "was injected in no run: raise --runs or --time-limit"
 	case network && onlyServices:
-		return "had no effect: the nodes sent messages only to services, which faults do not affect"
+		return "had no effect: the nodes sent messages only to services; service-loss and service-delay affect those"
+	case live.Input{Fault: kind}.AffectsServices():
+		return "had no effect: it struck no message to or from a service"
+	case kind == live.ReplyLoss:
+		return "had no effect: it struck no reply to a client"
 	case kind == live.Duplicate && o.Packets:
 		return "had no effect: it applies to UDP datagrams between servers"
 	case kind == live.Reset:

@@ -45,6 +45,9 @@ func Diagram(t *live.Trace, bodies bool) viz.Trace {
 	if len(shown) < total {
 		parts = append(parts, fmt.Sprintf("%d of %d messages", len(shown), total))
 	}
+	if accepted := t.Config.Accept; len(accepted) > 0 {
+		parts = append(parts, "accepting "+strings.Join(accepted, " and "))
+	}
 	if parts != nil {
 		d.Title += " (" + strings.Join(parts, ", ") + ")"
 	}

@@ -15,6 +15,9 @@ const maxResult = 60
 
 // result formats a completion. A long result keeps the key of the trace's violation.
 func result(t *live.Trace, e live.Event) string {
+	if e.ReplyLost {
+		return e.Text + " (reply lost)"
+	}
 	if e.Text != string(history.OK) || e.Body == nil {
 		return e.Text
 	}

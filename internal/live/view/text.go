@@ -132,6 +132,9 @@ func Text(t *live.Trace) string {
 	} else if t.Gap != "" {
 		fmt.Fprintf(&b, "Inconclusive: %s\n", t.Gap)
 	}
+	if len(t.Config.Accept) > 0 {
+		fmt.Fprintf(&b, "Accepted findings: %s.\n", t.Config.DescribeAccepted(t.Accepted))
+	}
 	if t.Rates != nil {
 		fmt.Fprintf(&b, "Reproduced in %s.\n", Rates(t.Rates))
 	}

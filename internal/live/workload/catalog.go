@@ -72,7 +72,7 @@ func set(name, add, argument, result string, value func(*Generator) json.RawMess
 		Name: name, Final: Op{F: history.Read}, Converges: true, Set: true,
 		generate: readsAnd(add, value),
 		updates:  func(value int) []Op { return []Op{{F: add, Value: encode(value)}} },
-		Check:    func(h History) (*check.Anomaly, error) { return check.Set(h.Ops, h.Final), nil },
+		Check:    func(h History) (*check.Anomaly, error) { return check.Set(h.Ops, h.Final, h.Accepted), nil },
 		calls: map[string]call{
 			add:          {argument: argument, takes: integer},
 			history.Read: {result: result, returns: list},
@@ -116,7 +116,7 @@ var linKV = &Workload{
 		return []Op{{history.Write, key, encode(value)}, {history.CAS, key, encode([]int{value, value + 1})}}
 	},
 	Final: Op{F: history.Read, Key: encode(0)},
-	Check: func(h History) (*check.Anomaly, error) { return check.Registers(h.Ops) },
+	Check: checkRegisters,
 	calls: map[string]call{
 		history.Read:  {result: "value"},
 		history.Write: {argument: "value"},

@@ -19,6 +19,9 @@ type Mix struct {
 	// Zeros adds the inputs that Maelstrom has because it counts from 0 and draws a cas blindly: the
 	// key 0, the value 0, and a cas of a missing key. Unlike other values, 0 is not recognized in messages.
 	Zeros bool `json:",omitempty"`
+	// ShortKeys retires the keys of lin-kv sooner. If reads may be stale, only the last write of a key is
+	// sure to be missed when it is lost.
+	ShortKeys bool `json:",omitempty"`
 	// Operations are the templates of the custom workload.
 	Operations []string `json:",omitempty"`
 }
@@ -76,7 +79,13 @@ func (g *Generator) firstKey() int {
 
 // slidingKey picks from a window that advances with the operations, which keeps the history of each
 // key short.
-func (g *Generator) slidingKey(window int) int { return g.firstKey() + g.id/50 + g.IntN(window) }
+func (g *Generator) slidingKey(window int) int {
+	period := 50
+	if g.ShortKeys {
+		period = 8
+	}
+	return g.firstKey() + g.id/period + g.IntN(window)
+}
 
 // activeKeys returns the keys in use. count is the default of KeyCount.
 func (g *Generator) activeKeys(count int) []activeKey {

@@ -41,13 +41,13 @@ var kafka = &Workload{
 	},
 	Final: Op{F: "poll", Value: encode(check.Offsets{"1": 0, "2": 0})},
 	Check: func(h History) (*check.Anomaly, error) {
-		if a := check.Logs(h.Ops); a != nil {
+		if a := check.Logs(h.Ops, h.Accepted); a != nil {
 			return a, nil
 		}
-		if a := check.Delivered(h.Ops, h.Final); a != nil {
+		if a := h.Accepted.Filter(check.Delivered(h.Ops, h.Final)); a != nil {
 			return a, nil
 		}
-		return check.Committed(h.Ops, h.Final, h.Nodes-h.Refusing), nil
+		return h.Accepted.Filter(check.Committed(h.Ops, h.Final, h.Nodes-h.Refusing)), nil
 	},
 	calls: map[string]call{
 		"send": {"msg", "offset", integer, integer},

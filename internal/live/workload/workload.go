@@ -32,6 +32,8 @@ type History struct {
 	Nodes    int      // running
 	Refusing int      // those of them that have answered every final read with an error
 	Models   []string // for transactions, from check.Models
+
+	Accepted *check.Acceptance // set by the Check of Accepting
 }
 
 // Workload is a kind of service under test.

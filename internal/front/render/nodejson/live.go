@@ -11,6 +11,9 @@ type Live struct {
 	Search   *LiveSearch   `json:"search,omitempty"` // absent for minimize
 	Failures []LiveFailure `json:"failures"`         // one for each group of equal sequences
 	Store    string        `json:"store,omitempty"`  // the directory of the last run, with --store
+
+	// by kind in --accept-finding: the findings that the verdict leaves out
+	Accepted map[string]int `json:"accepted,omitempty"`
 }
 
 // LiveSearch summarizes the runs of a search, without replays.
