@@ -40,7 +40,7 @@ say("a", "b")@10; got(M)@async :- say(N, M), N != ""; pre(M) :- say(_, M)@10; po
 		args []string
 		want string
 	}{
-		{[]string{"verify", "delivery/ack", "--eot", "8", "--eff", "7", "--strategy", "exhaustive"}, "unknown: "},
+		{[]string{"verify", "delivery/ack", "--eot", "8", "--eff", "7", "--strategy", "exhaustive"}, "inconclusive: "},
 		{[]string{"verify", "delivery/ack", "--eot", "8", "--eff", "7", "--strategy", "exhaustive", "--json"}, `"reason":"interrupted"`},
 		{[]string{"verify", late, "--strategy", "exhaustive"}, "counterexample: "},
 		{[]string{"explore", "agreement/paxos", "--eot", "4"}, "undecided: "},

@@ -85,7 +85,7 @@ func (p page) about(topic string) page {
 	return slices.DeleteFunc(slices.Clone(p), func(s statement) bool { return s.topic != topic })
 }
 
-var verdictKeyword = regexp.MustCompile(`^(proved|certified|unknown|inconclusive|reached|counterexample)[:,]`)
+var verdictKeyword = regexp.MustCompile(`^(proved|certified|inconclusive|reached|counterexample)[:,]`)
 
 // headline returns the first statement of a verdict, or "", and whether another follows it. Warnings can precede it.
 func (p page) headline() (text string, repeated bool) {

@@ -10,7 +10,9 @@ import (
 
 	"molly/explore/reduce"
 	"molly/explore/schedule"
+	"molly/internal/base/atomicfile"
 	"molly/internal/base/shell"
+	"molly/internal/front/cli"
 	"molly/node/trace"
 )
 
@@ -33,6 +35,7 @@ func (m *Minimize) Register(f *pflag.FlagSet) {
 		names = append(names, l.String())
 	}
 	f.StringVarP(&m.Output, "output", "o", "", "save the minimized trace to `file`")
+	cli.Writes(f, "output", atomicfile.Trace)
 	f.BoolVar(&m.Any, "any", false, "accept any violation, not only the recorded one")
 	f.StringSliceVar(&m.levels, "match", names,
 		"`levels` for matching pending messages to recorded ones, strictest first")
@@ -118,14 +121,10 @@ func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*re
 	return r, err
 }
 
-// Hint returns advice on using the saved trace, or "".
-func (m *Minimize) Hint(program string) string { return hint(program, m.Output) }
-
-// hint returns the command that debugs a saved trace, or "" if file is empty.
-func hint(program, file string) string {
+// savedHint returns advice on using a trace that was saved to file, or "" if file is empty.
+func (s *Set) savedHint(file string, t *trace.Trace) string {
 	if file == "" {
 		return ""
 	}
-	file = shell.Quote(file)
-	return fmt.Sprintf("\nSaved to %s. To debug it: %s debug --open %s\n", file, program, file)
+	return fmt.Sprintf("\nSaved to %s. To debug it: %s\n", shell.Quote(file), s.debugHint(file, t.Options))
 }
