@@ -122,6 +122,24 @@ func lostCalls(t *Trace, calls []int, x Exchanges) []int {
 	return append([]int{last}, retries[:min(1, len(retries))]...)
 }
 
+// lastLostCall returns a node's last request to a service if a fault has dropped it or its answer, or nil.
+func (t *Trace) lastLostCall(node string) *Event {
+	last, lost := -1, false
+	for i, e := range t.Events {
+		switch {
+		case e.Kind == Send && e.Node == node && slices.Contains(Services, e.To):
+			last, lost = i, false
+		case e.Kind == Drop && e.Input != 0:
+			request, isAnswer := t.Request(e.Ref)
+			lost = lost || e.Ref == last || (isAnswer && request == last)
+		}
+	}
+	if !lost || t.Truncated {
+		return nil
+	}
+	return &t.Events[last]
+}
+
 // answered returns the requests that have reached their service.
 func (x Exchanges) answered(calls []int) []int {
 	return filter(calls, func(i int) bool { return x.answers[i] != 0 })

@@ -45,6 +45,17 @@ func TestLostCallComesWithItsRetry(t *testing.T) {
 	}
 }
 
+func TestOnlyTheLastCallCanBlockANode(t *testing.T) {
+	trace := lostAnswer()
+	if call := trace.lastLostCall("n0"); call != nil {
+		t.Errorf("the node has retried, but got %v", call)
+	}
+	trace.Events = trace.Events[:8]
+	if trace.lastLostCall("n0") != &trace.Events[3] || trace.lastLostCall("n1") != nil {
+		t.Error("only n0 waits for its cas")
+	}
+}
+
 func TestTraceHasTheOldestVersionThatSuffices(t *testing.T) {
 	trace := lostAnswer()
 	plain := &Trace{Config: trace.Config}

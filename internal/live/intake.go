@@ -1,5 +1,7 @@
 package live
 
+import "fmt"
+
 // intake is the evidence that a node has handled input in the current round of final reads.
 type intake struct {
 	consumed int64 // bytes, when the round began
@@ -21,6 +23,10 @@ func (r *run) consumed(node int) int64 {
 
 // explainSilence describes a node that has not answered its final read, as a predicate.
 func (r *run) explainSilence(node int) string {
+	if call := r.trace.lastLostCall(r.names[node]); call != nil {
+		return fmt.Sprintf("does not reply, and may still wait for %s to answer %.200s\nhint: %s dropped that "+
+			"request or its answer; a call needs a timeout to survive this fault", call.To, call.Body, ServiceLoss)
+	}
 	reading := r.intake[node].replied || r.consumed(node) > r.intake[node].consumed
 	if reading && r.Processes() { // in a cluster, the reader is only the client
 		return "is still reading its input, so it is overloaded or its handler does not reply\n" +

@@ -38,7 +38,7 @@ func (s Slice) rankMessages(candidates []int, x Exchanges) []int {
 			calls = append(calls, i)
 		}
 	}
-	stale := lastStaleCall(t, x.answered(calls), x)
+	stale := append(lostCalls(t, calls, x), lastStaleCall(t, x.answered(calls), x)...)
 	// The final reads only observe a failure to converge.
 	acting := filter(calls, func(i int) bool {
 		return owners[i] == len(s.Operations) || t.Events[s.Operations[owners[i]]].Input != 0
@@ -46,13 +46,12 @@ func (s Slice) rankMessages(candidates []int, x Exchanges) []int {
 	if t.Violation != nil && t.Violation.Transient && len(acting) > 0 {
 		calls = acting
 	}
-	lost := lostCalls(t, calls, x)
 	racing := race(t, x.answered(calls), x)
 	calls = onWrittenKeys(t, calls)
 	slices.SortStableFunc(calls, func(a, b int) int { return owners[a] - owners[b] })
 	updates := filter(calls, func(i int) bool { return isUpdate(t.Events[i]) })
 	carriers, others := s.representatives(amongNodes, owners)
-	return slices.Concat(lost, stale, racing, carriers, updates, calls, others)
+	return slices.Concat(stale, racing, carriers, updates, calls, others)
 }
 
 // unrelated is the owner of a message whose operation is not in the slice.

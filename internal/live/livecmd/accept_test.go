@@ -39,7 +39,7 @@ func TestAcceptedStaleReadsRevealLostWrite(t *testing.T) {
 		"lost-write: every final read of key", "Accepted findings: stale-read (")
 	expect(t, "trace lost-write-1.live", 0, "Accepted findings: stale-read (")
 	expect(t, "trace lost-write-1.live -o - --format svg", 0, "accepting stale-read")
-	expect(t, "replay lost-write-1.live --replays 1"+bin, 1, "lost-write, reproduced", "(accepting stale-read)")
+	expect(t, "replay lost-write-1.live --replays 1 --exec"+bin, 1, "lost-write, reproduced", "(accepting stale-read)")
 	if text, _ := os.ReadFile("lost-write-1.live"); !strings.Contains(string(text), `"version":3`) {
 		t.Errorf("an earlier release would ignore the accepted kinds: %.100s", text)
 	}
