@@ -39,7 +39,7 @@ func StaleRegisters(ops, final []history.Operation, accepted *Acceptance) (found
 			accepted.count(StaleRead, r.countStale(cmp.Or(accepted.Audited, math.MaxInt)))
 		}
 		// A lost write is worse than a replica that lags.
-		if a = accepted.Filter(a); a != nil && (found == nil || (found.Kind == Diverged && a.Kind == LostWrite)) {
+		if accepted.Filter(a) != nil && (found == nil || (found.Kind == Diverged && a.Kind == LostWrite)) {
 			found = a
 		}
 	}

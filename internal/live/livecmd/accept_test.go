@@ -66,7 +66,8 @@ func TestAcceptedLossIsCounted(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	const line = patient + "-w broadcast --nodes 1 --nemesis none --runs 1 --no-minimize --bin 'SELF bad forget' "
 	expect(t, line+"--accept-finding duplicate-value", 1, "lost-value: ", "duplicate-value (0 found)")
-	if output := expect(t, line+"--accept-finding lost-value", 0, "other than lost-value"); strings.Contains(output, "(0 found)") {
+	output := expect(t, line+"--accept-finding lost-value", 0, "other than lost-value")
+	if strings.Contains(output, "(0 found)") {
 		t.Errorf("nothing was counted:\n%s", output)
 	}
 }

@@ -67,7 +67,8 @@ func printReport(t *cli.Tool, r *report) {
 		t.Printf("Inconclusive: %s\n", doc.Reason)
 	case len(r.groups) > 0:
 	case r.search.Exhausted:
-		t.Printf("%s, and the observed lineage suggests no further faults. This is not a proof.\n", noViolation(r.config))
+		t.Printf("%s, and the observed lineage suggests no further faults. This is not a proof.\n",
+			noViolation(r.config))
 	case r.config.Idle > 0 && r.config.Workload != workload.Custom:
 		t.Printf("%s. With --rate 0, only the final operations were checked.\n", noViolation(r.config))
 	default:

@@ -18,7 +18,8 @@ func (w *Workload) Acceptable() []string {
 		return []string{check.StaleRead, check.Diverged}
 	case w.Name == kafka.Name:
 		return []string{
-			"duplicate-value", "nonmonotonic-send", "poll-skip", "uncommitted-offset", check.LostValue, check.LostCommit,
+			"duplicate-value", "nonmonotonic-send", "poll-skip", "uncommitted-offset",
+			check.LostValue, check.LostCommit,
 		}
 	}
 	return nil
@@ -34,7 +35,8 @@ func (w *Workload) ValidateAccepted(kinds []string) error {
 			return option.Errorf(flag, " does not apply to transactions: choose weaker --consistency-models, "+
 				"such as serializable for stale reads")
 		case acceptable == nil:
-			return option.Errorf(flag, " does not apply to the workload %s, which would have nothing left to check", w.Name)
+			return option.Errorf(flag, " does not apply to the workload %s, which would have nothing left to check",
+				w.Name)
 		case !slices.Contains(acceptable, kind):
 			return option.Errorf(flag, " %s; %s cannot be checked past other findings",
 				option.Unlisted(kind, acceptable), w.Name)
