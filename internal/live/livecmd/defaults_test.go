@@ -56,18 +56,18 @@ func TestPassNamesUntriedFaults(t *testing.T) {
 
 func TestUnconfirmedResultKeepsTheOriginal(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const file = "found.live"
+	const file, content = "found.live", `{"format":"molly-live","version":1}` + "\n"
 	save := func(k *keeper, unconfirmed bool, want string) {
 		t.Helper()
 		trace := &live.Trace{Violation: &live.Violation{Kind: "lost"}}
 		err := k.save(&group{Failure: &search.Failure{Trace: trace, Unconfirmed: unconfirmed}})
 		files, _ := filepath.Glob("*")
 		original, _ := os.ReadFile(file)
-		if err != nil || fmt.Sprint(files) != want || (string(original) == "original") != unconfirmed {
+		if err != nil || fmt.Sprint(files) != want || (string(original) == content) != unconfirmed {
 			t.Errorf("got %v, %v, and the original %.20q", files, err, original)
 		}
 	}
-	if err := os.WriteFile(file, []byte("original"), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	k := &keeper{file: file, original: "./" + file}

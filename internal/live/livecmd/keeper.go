@@ -1,7 +1,6 @@
 package livecmd
 
 import (
-	"cmp"
 	"os"
 	"path/filepath"
 )
@@ -22,7 +21,9 @@ func (k *keeper) save(g *group) error {
 	target, _ := os.Stat(k.file) // a missing file is not the original
 	source, _ := os.Stat(k.original)
 	if g.Unconfirmed && os.SameFile(target, source) {
-		k.spare = cmp.Or(k.spare, unusedName(filepath.Dir(k.file), g.Violation.Kind+"-unconfirmed"))
+		if k.spare == "" { // unusedName creates the file
+			k.spare = unusedName(filepath.Dir(k.file), g.Violation.Kind+"-unconfirmed")
+		}
 		return g.save(k.spare)
 	}
 	err := g.save(k.file)
