@@ -1,7 +1,6 @@
 package dedalus
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -17,8 +16,7 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 	if len(nodes) == 0 {
 		nodes = nil
 	}
-	// A selection compares the first column of a rule with the names of properties, which the user has not written.
-	for _, m := range cmp.Or(p.unselected, p.loaded).UnmatchedStrings(nodes) {
+	for _, m := range p.writtenUnmatched(nodes) {
 		reported := func(d Diagnostic) bool { return d.Pos == m.Pos && d.Code == report.CodeMisspelled }
 		if slices.ContainsFunc(p.warnings, reported) {
 			continue
@@ -34,6 +32,19 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 		}
 	}
 	return list
+}
+
+// writtenUnmatched lists the unmatched strings of the selected properties and the protocol. It omits those that a
+// selection adds, by comparing the first column of a rule with the names of properties.
+func (p *Program) writtenUnmatched(nodes []string) []datalog.UnmatchedString {
+	found := p.loaded.UnmatchedStrings(nodes)
+	if p.unselected == nil || found == nil {
+		return found
+	}
+	written := p.unselected.UnmatchedStrings(nodes)
+	return slices.DeleteFunc(found, func(m datalog.UnmatchedString) bool {
+		return !slices.ContainsFunc(written, func(w datalog.UnmatchedString) bool { return w.Pos == m.Pos && w.Wanted == m.Wanted })
+	})
 }
 
 // unmatchedLocations warns about an invariant that joins two relations at one node, although they exist

@@ -76,7 +76,7 @@ func (t *Trace) unanswered(node string) []int {
 		case e.Node != node:
 		case e.Kind == Invoke:
 			since = append(since, i)
-		case e.Kind == Complete && e.Text != string(history.Unknown):
+		case e.Kind == Complete && (e.Text != string(history.Unknown) || e.ReplyLost):
 			since = slices.DeleteFunc(since, func(invocation int) bool { return invocation <= e.Ref })
 		}
 	}

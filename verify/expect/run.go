@@ -2,6 +2,7 @@ package expect
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
@@ -100,7 +101,7 @@ func checkOne(ctx context.Context, f *File, line int) Result {
 	case r.Err == nil:
 	case ctx.Err() != nil:
 		r.NotReached = true
-	case limited.Err() != nil:
+	case limited.Err() != nil, errors.Is(r.Err, context.DeadlineExceeded): // a proof gives up shortly before the deadline
 		r.Undecided, r.Err = f.Limit, nil
 	}
 	if !r.Answered() {
