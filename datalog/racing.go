@@ -42,8 +42,7 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 	recorded := len(x.w.Rules)
 	for i, first := range x.updates {
 		for _, second := range x.updates[i:] {
-			commute := (first.commute && second.commute) || x.areIdempotent(first.message, second.message)
-			if !commute && !p.sameQueue(first.message, second.message) {
+			if !(first.commute && second.commute) && !p.sameQueue(first.message, second.message) {
 				x.detect(first, second)
 			}
 		}

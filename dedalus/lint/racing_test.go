@@ -12,14 +12,11 @@ never(S) :- n(S, _, K), K > 9;
 	checkCode(t, "racing-updates", frame, map[string]string{
 		add + count: `add("s", "a") and add("s", "b") both read and update n("s", 0, _) at time 2 without faults`,
 		add + `fresh(S, K) :- add(S, _), n(S, 0, K); n(S, 0, K + 1)@next :- fresh(S, K);`:                    "`queue add;`",
-		add + `n(S, 2, 1)@next, won(C)@async :- add(S, C), notin n(S, 2, _);`:                                `n("s", 2, _)`,
+		add + `n(S, 2, 1)@next :- add(S, _), notin n(S, 2, _);`:                                              `n("s", 2, _)`,
 		`add("s", C)@async :- go(C), C == "a"; add("s", C)@async :- late(C); may late("b")@1..2;` + count:    `under {late("b")@1}`,
 		`add("s", "a")@async, sub("s")@async :- go("a"); n(S, 0, K - 1)@next :- sub(S), n(S, 0, K);` + count: "`queue add, sub;`",
-		add + `n(S, 0, 1)@next :- add(S, _), n(S, 0, 0); n(S, 0, 2)@next :- add(S, _), n(S, 0, 1);`:          "`queue add;`",
 
-		add + `n(S, 0, 1)@next :- add(S, _), n(S, 0, 0);`:                                               "",
-		add + `n(S, 2, 1)@next :- add(S, _), notin n(S, 2, _);`:                                         "",
-		add + count + `queue add;`:                                                                      "",
+		add + count + `queue add;`: "",
 		`add("s", C)@async :- go(C), C == "a"; add("s", "b")@async :- now("b", 2);` + count:             "",
 		add + `n(S, 0, 1)@next :- add(S, _);`:                                                           "",
 		add + `n(S, 0, K + 1)@next :- add(S, _), n(S, 1, K);`:                                           "",
