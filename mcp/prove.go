@@ -29,7 +29,7 @@ func addProve(s *sdk.Server, w *worker) {
 	add(s, w, "prove", "Prove a protocol for runs of any length",
 		"Decide the program's invariants for every run length (eot) and every time at which message faults stop (eff). "+
 			"The nodes, constants, caps and the rest of the failure model stay fixed. "+
-			"The verdict is proved, counterexample, or unknown if the state may be infinite or a limit was exceeded. "+
+			"The verdict is proved, counterexample, unknown if the state may be infinite or a limit was exceeded, or inconclusive if a warning can hide a violation. "+
 			"A proof that the result calls inconclusive is not a pass. A proof names its scope and any recovery time, "+
 			"whose search can take the whole time limit. If a counter grows without bound, set caps. See the page \"prove\".",
 		func(in proveInput) float64 { return in.Timeout }, proveTool)
