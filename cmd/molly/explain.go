@@ -106,12 +106,13 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 // lineage explains the goals, or else the run's violations. If a resource limit stops the
 // evaluation of all executions, it returns the cause as cut and explains from this run alone.
 func (e *session) lineage(ctx context.Context, sc failure.Scenario, goals []provenance.Goal) (g *provenance.Graph, cut, err error) {
+	// The backstop counts from an interrupt, so the grace period must include the time that the evaluation takes to stop.
+	late, cancel := process.Late(ctx)
+	defer cancel()
 	g, err = e.Explain(ctx, sc, goals...)
 	if cut = context.Cause(ctx); cut == nil || err == nil {
 		return g, nil, err
 	}
-	ctx, cancel := process.Late(ctx)
-	defer cancel()
-	g, err = e.ExplainKnown(ctx, sc, goals...)
+	g, err = e.ExplainKnown(late, sc, goals...)
 	return g, cut, err
 }
