@@ -14,7 +14,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/doubt"
 	"molly/internal/explain/focus"
-	"molly/internal/spec/edition"
+	"molly/internal/legacy"
 	"molly/provenance"
 	"molly/sweep"
 	"molly/verify"
@@ -222,21 +222,20 @@ func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 		return nil, errors.New("a journal cannot record a selection of invariants")
 	}
 	constants := ""
-	p := q.Program.Program
+	ctx, p := context.Background(), q.Program.Program
 	_, overridden := certify.Constants(p) // the source digest does not cover these
 	for _, k := range overridden {
 		constants += " " + k
 	}
 	about := sweep.Subject{
 		Program: certify.Identity(p) + constants, Nodes: q.Nodes, Outcomes: q.Outcomes,
-		LanguageChanged: p.Version1() != nil, DefaultsChanged: p.LegacyDefaults(context.Background()) != nil,
-		QueuesChanged: p.Datalog().Queues != nil, PausesChanged: p.Datalog().WithDueTimes(Spec{Pauses: 1}) != nil,
-		Changed: func(s Spec) bool { return p.Datalog().AsRelease7(s) != nil },
+		LanguageChanged: legacy.Language1.Affects(ctx, p, q.Spec), Revision: legacy.JournalRevision(ctx, p),
+		CellRevision: func(s Spec) int { return legacy.CellRevision(ctx, p, s) },
 	}
-	for _, digest := range certify.LegacyDigests(p) {
+	for _, digest := range legacy.Digests(p) {
 		about.Aliases = append(about.Aliases, digest+constants)
 	}
-	if old := edition.First(context.Background(), p); old != nil {
+	if old := legacy.Archived(ctx, p); old != nil {
 		about.Superseded = certify.Identity(old) + constants
 	}
 	j, err := sweep.OpenJournal(name, about)

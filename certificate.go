@@ -8,9 +8,9 @@ import (
 	"io"
 	"os"
 
-	"molly/datalog"
 	"molly/export/text"
 	"molly/internal/base/textfile"
+	"molly/internal/legacy"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -59,17 +59,14 @@ func ReadCertificate(name string) (*certify.Certificate, error) {
 
 // CheckCertificate checks a certificate against a program, using only the reference evaluator and a
 // proof checker. If lrat is not nil, it receives the proof of a certified program in LRAT format.
-// An invalid certificate returns a *certify.InvalidError.
+// It returns a *certify.InvalidError if the certificate is invalid, or valid only under the semantics
+// of an earlier release.
 func CheckCertificate(ctx context.Context, p *Program, c *certify.Certificate, lrat io.Writer) error {
-	return certify.Check(ctx, p.Program, c, lrat)
-}
-
-// CertificateAnswers is [Program.CertificateAnswers] without the program. Use it only if the program
-// has no transient relation, or if o has the certificate's EFF.
-//
-// Deprecated: Use [Program.CertificateAnswers], which is right for every program.
-func CertificateAnswers(c *certify.Certificate, o Options) error {
-	return certificateAnswers(datalog.NewProgram(), c, o)
+	read, err := legacy.CheckCertificate(ctx, p.Program, c, lrat)
+	if err == nil && read.Outdated() {
+		return &certify.InvalidError{Text: legacy.Advice("verify")}
+	}
+	return err
 }
 
 // CertificateAnswers checks that a certificate, assumed valid, covers the failure model in o. Nil
@@ -79,10 +76,7 @@ func CertificateAnswers(c *certify.Certificate, o Options) error {
 // It fails with a *certify.InvalidError if the model is not covered, with a *certify.SizeError, or
 // if the options are invalid.
 func (p *Program) CertificateAnswers(c *certify.Certificate, o Options) error {
-	return certificateAnswers(p.Datalog(), c, o.With(p.ExpandRoles(o.Settings())))
-}
-
-func certificateAnswers(p *datalog.Program, c *certify.Certificate, o Options) error {
+	o = o.With(p.ExpandRoles(o.Settings()))
 	q := c.Question
 	given := o.Settings()
 	given.Apply(&q.Spec)
@@ -100,5 +94,5 @@ func certificateAnswers(p *datalog.Program, c *certify.Certificate, o Options) e
 			return err
 		}
 	}
-	return c.AnswersFor(p, &q)
+	return c.AnswersFor(p.Datalog(), &q)
 }

@@ -33,7 +33,7 @@ func TestCertificateAnswers(t *testing.T) {
 	for _, o := range []molly.Options{
 		{}, {EOT: &q.Spec.EOT, EFF: new(1)}, {Crashes: new(0)}, {Nodes: q.Nodes}, {Outcomes: verify.FailureFree},
 	} {
-		if err := molly.CertificateAnswers(c, o); err != nil {
+		if err := q.Program.CertificateAnswers(c, o); err != nil {
 			t.Errorf("%+v: %v", o, err)
 		}
 	}
@@ -41,11 +41,11 @@ func TestCertificateAnswers(t *testing.T) {
 	for _, o := range []molly.Options{
 		{EOT: new(q.Spec.EOT + 1)}, {EFF: new(q.Spec.EFF + 1)}, {Crashes: new(q.Spec.Crashes + 1)}, {Nodes: []string{"a", "b"}},
 	} {
-		if err := molly.CertificateAnswers(c, o); !errors.As(err, &invalid) {
+		if err := q.Program.CertificateAnswers(c, o); !errors.As(err, &invalid) {
 			t.Errorf("%+v: %v", o, err)
 		}
 	}
-	if err := molly.CertificateAnswers(c, molly.Options{EFF: new(q.Spec.EOT + 1)}); err == nil || errors.As(err, &invalid) {
+	if err := q.Program.CertificateAnswers(c, molly.Options{EFF: new(q.Spec.EOT + 1)}); err == nil || errors.As(err, &invalid) {
 		t.Errorf("a specification that is none: %v", err)
 	}
 	if err := os.WriteFile(name, []byte("no certificate\n"), 0o666); err != nil {

@@ -13,7 +13,7 @@ import (
 // A pattern cannot exclude tests, so they are embedded too.
 //
 //go:embed go.mod go.sum *.go protocols/*.go protocols/*/*.ded
-//go:embed export/wire/schema.json dedalus/highlight/style.css verify/certify/released.txt
+//go:embed export/wire/schema.json dedalus/highlight/style.css
 //go:embed circuit/*.go circuit/*/*.go datalog/*.go datalog/*/*.go datalog/internal/*/*.go
 //go:embed dedalus/*.go dedalus/*/*.go dedalus/internal/*/*.go dedalus/internal/form/*/*.go
 //go:embed eval/*.go eval/*/*.go eval/internal/mutex/*.go failure/*.go
@@ -21,7 +21,8 @@ import (
 //go:embed verify/*.go verify/*/*.go verify/internal/*/*.go verify/prove/internal/*/*.go
 //go:embed export/*/*.go viz/*.go viz/*/*.go viz/internal/*/*.go explore/*.go explore/*/*.go
 //go:embed node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go
-//go:embed internal/base/*/*.go internal/spec/*/*.go internal/explain/*/*.go internal/spec/frozen/first
+//go:embed internal/base/*/*.go internal/spec/*/*.go internal/explain/*/*.go
+//go:embed internal/legacy
 //go:embed internal/front/render/*/*.go internal/front/verification/*.go
 //go:embed internal/decide/*.go internal/doubt/*.go internal/machine/*.go internal/random/*.go internal/tolerance/*.go
 //go:embed internal/guided/*.go internal/portfolio/*.go internal/rounds/*.go internal/induction/*/*.go

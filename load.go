@@ -1,7 +1,9 @@
 package molly
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"io"
 	"io/fs"
 	"slices"
@@ -12,6 +14,7 @@ import (
 	"molly/dedalus/format"
 	"molly/dedalus/syntax"
 	"molly/failure"
+	"molly/internal/legacy"
 	"molly/protocols"
 	"molly/verify/expect"
 )
@@ -51,6 +54,8 @@ type Sources struct {
 	// Unevaluated, if set, receives each program that gets only the static checks of [Sources.Lint],
 	// because its directive lacks EOT or EFF.
 	Unevaluated func(*Program)
+
+	substitute func(dedalus.Source) string // see [dedalus.Loader]
 }
 
 // Load reads and checks a program from files or bundled protocols. It fails with a *LoadError or
@@ -108,11 +113,30 @@ func (s Sources) Load(ctx context.Context, files ...string) (*Program, error) {
 	return p, err
 }
 
+// LoadForOldFile is like [Sources.Load], for checking a certificate or a trace of an earlier release.
+// If the program has errors only with today's text of a bundled spec, it loads the archived text.
+func (s Sources) LoadForOldFile(ctx context.Context, files ...string) (*Program, error) {
+	again := s
+	again.substitute, again.Syntax = legacy.Substitute, nil
+	if s.Stdin != nil { // both attempts need its text
+		var read bytes.Buffer
+		s.Stdin, again.Stdin = io.TeeReader(s.Stdin, &read), &read
+	}
+	p, err := s.Load(ctx, files...)
+	if errors.As(err, new(*LoadError)) {
+		if old, failed := again.Load(ctx, files...); failed == nil {
+			return old, nil
+		}
+	}
+	return p, err
+}
+
 func (s Sources) loader(ctx context.Context) (dedalus.Loader, error) {
 	l := dedalus.Loader{Context: ctx, IncludeDirs: s.Include, Stdin: s.Stdin, Overlay: s.Overlay, Open: s.Open, Syntax: s.Syntax, Library: protocols.Library(), Constants: map[string]string{}}
 	if s.FS != nil {
 		l.Library = s.FS
 	}
+	l.Substitute = s.substitute
 	l.Roles = map[string][]string{}
 	for _, text := range s.Define {
 		if text, isRole := strings.CutPrefix(text, dedalus.RolePrefix); isRole {

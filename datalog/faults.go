@@ -61,15 +61,6 @@ func (done *rewritten) otherModel(spec failure.Spec) bool {
 	return spec.Revised() && spec.Legacy != done.legacy && (done.pauses || done.storage || done.skew > 0)
 }
 
-// Weakened reports whether a failure model omits faults of this program because it has
-// [failure.Spec.Legacy] set.
-func (p *Program) Weakened(spec failure.Spec) bool {
-	keyed := slices.ContainsFunc(p.Relations, func(r Relation) bool { return r.SyncedBy != "" && r.Key != nil })
-	skew := spec.Skew > 0 && p.LocalTime != ""
-	restarts := spec.Restarts > 0 && (spec.Crashes > 1 || keyed)
-	return spec.Legacy && (spec.Pauses > 0 || skew || restarts)
-}
-
 // HasUnsynced reports whether a restart can undo writes to a stable relation.
 func (p *Program) HasUnsynced() bool {
 	return slices.ContainsFunc(p.Relations, func(r Relation) bool { return r.SyncedBy != "" })

@@ -2,8 +2,6 @@ package datalog
 
 import (
 	"slices"
-
-	"molly/failure"
 )
 
 // guardGhosts keeps ghost rules from recording one step of a node in every round of its pause. An
@@ -87,19 +85,6 @@ func (p *pausing) guardBranches(writer *Rule, guardOf func(writer, r *Rule) ghos
 			r.Body = append(slices.Clip(r.Body), not(holds(p.paused, r.Body[g.premises[0]].Atom.Args[0])))
 		}
 	}
-}
-
-// WithUnguardedBranches returns the program as release 0.6.0 interprets it under a failure model with
-// pauses, in which a ghost rule with an aggregate and a disjunction also fires during a pause. It returns
-// nil if there is no such rule.
-func (p *Program) WithUnguardedBranches(spec failure.Spec) *Program {
-	merges := func(r Relation) bool { return r.Ghost && r.Purpose == BranchHelper }
-	if spec.Pauses == 0 || !slices.ContainsFunc(p.Relations, merges) {
-		return nil
-	}
-	q := *p
-	q.rewritten.unguardedBranches = true
-	return &q
 }
 
 // storesFrom reports whether a value in the head can come from one of the given relations, other

@@ -3,25 +3,7 @@ package datalog
 import (
 	"cmp"
 	"slices"
-
-	"molly/failure"
 )
-
-// WithDueTimes returns the program as release 0.5.0 interprets it under a failure model with pauses,
-// to check the certificates that it stored. There p(…)@k reads the facts and messages that were due in
-// round k, even if they had to wait. It returns nil if the rules are the same. The program must not
-// come from [Program.WithFaults].
-func (p *Program) WithDueTimes(spec failure.Spec) *Program {
-	readsPast := func(r Rule) bool {
-		return slices.ContainsFunc(r.Body, func(l Literal) bool { return l.Kind != Comparison && l.Atom.At > 0 })
-	}
-	if spec.Pauses == 0 || spec.Legacy || !slices.ContainsFunc(p.Rules, readsPast) {
-		return nil
-	}
-	q := *p
-	q.rewritten.dueTimes = true
-	return &q
-}
 
 // separateTimes implements [Program.WithDueTimes]. A pause moves events to a later round,
 // so p(…)@k reads a copy, p.timed, in which facts and messages hold when they are due. The

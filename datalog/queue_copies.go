@@ -15,17 +15,6 @@ func (p *Program) KeepsCopies(spec failure.Spec) bool {
 	return p.Queues != nil && spec.Reliable && !p.rewritten.mergedCopies
 }
 
-// WithMergedCopies returns the program as release 0.6.0 interprets it on a reliable asynchronous
-// network, to check the certificates that it stored. It returns nil if the rules are the same.
-func (p *Program) WithMergedCopies(spec failure.Spec) *Program {
-	if !p.KeepsCopies(spec) || spec.FIFO {
-		return nil
-	}
-	q := *p
-	q.rewritten.mergedCopies = true
-	return &q
-}
-
 // Stamps locates a message in a helper's tuple.
 type Stamps struct {
 	Sender  Value

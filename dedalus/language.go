@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strconv"
 
-	"molly/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
@@ -29,23 +28,6 @@ func (d *directives) setLanguage(r *report.Reporter, at ast.Span, value string) 
 	default:
 		d.language = n
 	}
-}
-
-// Version1 returns the program as version 1 of the language interprets it. It returns nil if the
-// meaning is the same, or if the program uses declarations that version 1 lacks.
-func (p *Program) Version1() *Program {
-	d := *p.program
-	differs := false
-	for _, id := range []*datalog.RelID{&d.Never, &d.Boot, &d.Outage, &d.Member, &d.Now} {
-		differs = differs || *id != datalog.NoRelation
-		*id = datalog.NoRelation
-	}
-	if !differs || len(d.Stable)+len(d.Inputs)+len(d.Lasting)+len(p.constants) > 0 {
-		return nil
-	}
-	old := *p
-	old.program, old.loaded, old.language = &d, &d, 1
-	return &old
 }
 
 // Language returns the language version under which the program was read.

@@ -47,7 +47,7 @@ func (ld *loading) load(files []string, open func(name string) *source) (*Progra
 	if len(files) == 0 {
 		ld.Fail(ast.Span{}, "file", "no file is given", "")
 	}
-	return ld.finishWithEdition()
+	return ld.finish()
 }
 
 // ParseString parses and checks source text, which cannot include files.
@@ -61,7 +61,7 @@ func (l Loader) ParseString(name, src string) (*Program, Diagnostics) {
 	ld := newLoading(l)
 	ld.closed = true
 	ld.read(newSource(Source{Name: name, Named: true, Text: src}, directory{}))
-	return ld.finishWithEdition()
+	return ld.finish()
 }
 
 // open reads a root file. It returns nil for a duplicate or on error.
@@ -136,6 +136,12 @@ func (ld *loading) openStdin() *source {
 
 // read adds the clauses of a source, expanding includes in place.
 func (ld *loading) read(s *source) {
+	if ld.loader.Substitute != nil {
+		if text := ld.loader.Substitute(s.Source); text != "" {
+			s.Text = text
+			s = newSource(s.Source, s.dir)
+		}
+	}
 	ld.Add(s.lines)
 	ld.sources = append(ld.sources, s.Source)
 	ld.Bundled[s.Name] = s.bundled

@@ -34,6 +34,8 @@ type Loader struct {
 	// Syntax, if set, is called instead of [syntax.Parse], for example to cache its results. If it
 	// returns nil, the loader parses the text itself.
 	Syntax func(name, text string) *syntax.File
+	// Substitute, if set, returns the text to read instead of a source, or "" to keep the source.
+	Substitute func(Source) string
 	// Library holds the bundled programs, or is nil. A name that is not on disk is looked up in it,
 	// with and without the suffix .ded.
 	Library fs.FS

@@ -15,38 +15,6 @@ func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, D
 	return p.reload(ctx, files, p.meaning.Legacy)
 }
 
-// LegacyDefaults returns the program as release 0.4.0 interprets it, in which a write can take a
-// max column below its default. It returns nil if the rules are the same or the context ends.
-func (p *Program) LegacyDefaults(ctx context.Context) *Program {
-	if !p.meaning.Floors {
-		return nil
-	}
-	old, _ := p.reload(ctx, p.parsed(), unit.Legacy{LegacyDefaults: true, LegacyQueues: p.meaning.LegacyQueues})
-	return old
-}
-
-// LegacyQueues returns the program as release 0.5.0 interprets it, in which a queue is a set of tuples
-// without senders, link order or fairness. It returns nil if there is no queue or the context ends.
-func (p *Program) LegacyQueues(ctx context.Context) *Program {
-	if p.loaded.Queues == nil {
-		return nil
-	}
-	old, _ := p.reload(ctx, p.parsed(), unit.Legacy{LegacyDefaults: p.meaning.LegacyDefaults, LegacyQueues: true})
-	return old
-}
-
-// LegacyDivision returns the program as release 0.14.0 interprets it, in which a division by zero
-// discards the rule instance. It returns nil if every divisor is a constant other than 0.
-func (p *Program) LegacyDivision() *Program {
-	guarded := p.program.WithGuardedDivisions()
-	if guarded == nil {
-		return nil
-	}
-	old := *p
-	old.program, old.loaded, old.settled = guarded, guarded, new(settledChoices)
-	return &old
-}
-
 func (p *Program) parsed() (files []*syntax.File) {
 	for _, s := range p.sources {
 		files = append(files, syntax.Parse(s.Name, s.Text))

@@ -18,13 +18,9 @@ import (
 // Journal is a file that makes a sweep resumable. It has a header line that identifies the sweep,
 // and a line for each verified cell. A nil Journal stores nothing.
 type Journal struct {
-	changed func(failure.Spec) bool // see Subject
-	file    *os.File
-	nodes   []string
-	cells   map[string][]Cell // by variant
-
-	queues        bool
-	pausesChanged bool // as in Subject
+	about Subject
+	file  *os.File
+	cells map[string][]Cell // by variant
 }
 
 // journalSchema is the version of a journal's lines.
@@ -45,15 +41,10 @@ type Subject struct {
 	Superseded string
 	// LanguageChanged reports that the program had another meaning in language version 1.
 	LanguageChanged bool
-	// DefaultsChanged reports that the program had another meaning before revision 1, because it has a
-	// max or min column with a default.
-	DefaultsChanged bool
-	// QueuesChanged reports that the program had another meaning before revision 2, because it has a queue.
-	QueuesChanged bool
-	// PausesChanged reports the same for its cells with pauses, because it has a premise p(…)@k.
-	PausesChanged bool
-	// Changed, if set, reports whether the program had another meaning under a failure model before revision 4.
-	Changed func(failure.Spec) bool
+	// Revision counts the changes of meaning that affect the program under every failure model, and
+	// CellRevision, if set, those under one. A cell that was stored with another revision is verified again.
+	Revision     int
+	CellRevision func(failure.Spec) int
 }
 
 // head is the first line of a journal.
@@ -62,16 +53,13 @@ type head struct {
 	Program  string   `json:"program"`
 	Nodes    []string `json:"nodes"`
 	Outcomes int      `json:"outcomes"`
-	Revision int      `json:"revision,omitempty"` // 2 if Subject.QueuesChanged, or else 1 if Subject.DefaultsChanged
+	Revision int      `json:"revision,omitempty"` // see Subject.Revision
 }
 
 // line is a journal line after the header.
 type line struct {
-	Shift string `json:"shift,omitempty"` // the variant
-	// Revision is 1 if the failure model has restarts, pauses or skew, without failure.Spec.Legacy. It is
-	// 2 instead if it has pauses and Subject.PausesChanged, and 3 if it has a reliable asynchronous network and
-	// the program has a queue. It is 4 if Subject.Changed.
-	Revision int `json:"revision,omitempty"`
+	Shift    string `json:"shift,omitempty"`    // the variant
+	Revision int    `json:"revision,omitempty"` // see Subject.CellRevision
 	Entry
 }
 
@@ -99,9 +87,8 @@ func OpenJournal(name string, about Subject) (*Journal, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	j := &Journal{nodes: about.Nodes, pausesChanged: about.PausesChanged, queues: about.QueuesChanged, cells: map[string][]Cell{}}
-	j.changed = about.Changed
-	current, err := j.read(textfile.Decode(stored), about)
+	j := &Journal{about: about, cells: map[string][]Cell{}}
+	current, err := j.read(textfile.Decode(stored))
 	if err != nil {
 		return nil, err
 	}
@@ -120,11 +107,9 @@ func OpenJournal(name string, about Subject) (*Journal, error) {
 }
 
 // read loads the cells that still apply and returns the journal in the current format.
-func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
-	wanted := head{journalSchema, about.Program, about.Nodes, int(about.Outcomes), revision(about.DefaultsChanged)}
-	if about.QueuesChanged {
-		wanted.Revision = 2
-	}
+func (j *Journal) read(text []byte) ([]byte, error) {
+	about := j.about
+	wanted := head{journalSchema, about.Program, about.Nodes, int(about.Outcomes), about.Revision}
 	current, err := json.Marshal(wanted)
 	if err != nil {
 		return nil, err
@@ -156,13 +141,6 @@ func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
 	return append(current, '\n'), nil
 }
 
-func revision(revised bool) int {
-	if revised {
-		return 1
-	}
-	return 0
-}
-
 // checkHead parses a journal's first line, and returns an error if its subject is not s.
 func (s Subject) checkHead(text []byte) (h head, err error) {
 	var problem string
@@ -183,40 +161,17 @@ func (s Subject) checkHead(text []byte) (h head, err error) {
 
 func (j *Journal) parse(text []byte) (l line, c Cell, err error) {
 	if err = json.Unmarshal(text, &l); err == nil {
-		c, err = l.cell(j.nodes)
+		c, err = l.cell(j.about.Nodes)
 	}
-	c.Spec.Legacy = c.Spec.Revised() && l.Revision == 0
 	return l, c, err
 }
 
 // revisionOf returns line.Revision for a new cell.
 func (j *Journal) revisionOf(spec failure.Spec) int {
-	if j.changed != nil && j.changed(spec) && !spec.Legacy {
-		return 4
+	if j.about.CellRevision == nil {
+		return 0
 	}
-	if j.queues && spec.Reliable {
-		return 3
-	}
-	if j.pausesChanged && spec.Pauses > 0 && !spec.Legacy {
-		return 2
-	}
-	return revision(spec.Revised() && !spec.Legacy)
-}
-
-// Legacy reports whether an earlier release recorded cells with the fault kinds of spec. A sweep
-// then continues with [failure.Spec.Legacy], so that all its results cover the same faults.
-func (j *Journal) Legacy(spec failure.Spec) bool {
-	if j == nil {
-		return false
-	}
-	for _, cells := range j.cells {
-		if slices.ContainsFunc(cells, func(c Cell) bool {
-			return c.Spec.Legacy && c.Spec.Bounds() == cellSpec(spec, c.Spec.EOT, c.Spec.EFF, c.Spec.Crashes).Bounds()
-		}) {
-			return true
-		}
-	}
-	return false
+	return j.about.CellRevision(spec)
 }
 
 // Known returns the cells of a variant that the journal had when it was opened.

@@ -130,9 +130,6 @@ func Run(ctx context.Context, p *datalog.Program, plan Plan, tell func(Event)) (
 	if variants == nil {
 		variants = []Variant{nil}
 	}
-	if plan.Journal.Legacy(plan.Verify.Spec) {
-		plan.Verify.Spec.Legacy = true
-	}
 	r := &Result{}
 	for _, v := range variants {
 		if err := r.sweep(ctx, p, plan, v, tell); err != nil {

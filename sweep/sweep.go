@@ -79,7 +79,6 @@ func (s *Sweep) spec(eot, eff, crashes int) failure.Spec {
 
 func cellSpec(spec failure.Spec, eot, eff, crashes int) failure.Spec {
 	spec.EOT, spec.EFF, spec.Crashes, spec.Restarts = eot, eff, crashes, min(spec.Restarts, crashes)
-	spec.Legacy = spec.Legacy && spec.Revised()
 	return spec
 }
 

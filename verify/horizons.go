@@ -73,7 +73,6 @@ func (h *Horizons) Verify(ctx context.Context, spec failure.Spec) (*Verdict, err
 	}
 	resized := h.largest
 	resized.EOT, resized.EFF, resized.Crashes, resized.Restarts = spec.EOT, spec.EFF, spec.Crashes, spec.Restarts
-	resized.Legacy = resized.Legacy && spec.Revised()
 	if spec != resized {
 		return nil, fmt.Errorf("%v and %v allow different kinds of faults", spec, h.largest)
 	}

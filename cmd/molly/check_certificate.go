@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -24,8 +25,8 @@ import (
 	"molly/internal/front/process"
 	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
+	"molly/internal/legacy"
 	"molly/internal/spec/claim"
-	"molly/internal/spec/edition"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove"
@@ -36,9 +37,8 @@ type certificateCheck struct {
 	sources   sources
 	spec      flagvalue.Setting // the failure model that the certificate must cover, if given
 	outcomes  verify.Outcomes
-	settle    bool // crashes need to be covered only until EFF
-	asked     bool // spec or outcomes was set on the command line
-	scope     certify.Scope
+	settle    bool   // crashes need to be covered only until EFF
+	asked     bool   // spec or outcomes was set on the command line
 	cnf, lrat string // output files, or ""
 }
 
@@ -89,66 +89,104 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	if err := cmp.Or(canWrite("cnf", k.cnf), canWrite("lrat", k.lrat)); err != nil {
 		return err
 	}
+	stored, err := readStored(name)
+	if err != nil {
+		return err // an unreadable certificate is bad input, even if its fields contradict each other
+	}
+	k.sources.forOldFile = stored.isOld()
 	program, err := t.load(k.sources, files)
 	if err != nil {
 		return err
 	}
 	t.Show(program.Warnings)
-	p := terminal.NewProgress(t.Stderr, 0)
-	p.Say("checking the certificate")
-	var proof bytes.Buffer
-	c, err := molly.ReadCertificate(name)
-	var unbounded *prove.Certificate
-	if err == nil {
-		err = k.check(ctx, program, c, &proof)
-	} else if errors.Is(err, certify.ErrNoCertificate) {
-		if file, _ := os.ReadFile(name); bysize.IsCertificate(file) { // ReadCertificate has checked its type and size
-			p.End()
-			return t.checkSizes(ctx, k, program, name, file)
-		}
-		var other error
-		if unbounded, other = k.checkUnbounded(ctx, program, name); !errors.Is(other, prove.ErrOtherFormat) {
-			err = other
-		}
-	} else {
-		p.End()
-		return err // an unreadable certificate is bad input, even if its fields contradict each other
-	}
-	p.End()
-	var invalid *certify.InvalidError
 	switch {
-	case errors.As(err, &invalid):
+	case stored.sizes != nil:
+		err = t.checkSizes(ctx, k, program, stored.sizes)
+	case stored.proof != nil:
+		err = t.checkUnbounded(ctx, k, program, stored.proof)
+	default:
+		err = t.checkBounded(ctx, k, program, stored.bounded)
+	}
+	if invalid, is := errors.AsType[*certify.InvalidError](err); is {
 		return t.reject(k, invalid.Text)
-	case err != nil:
+	}
+	return err
+}
+
+// storedCertificate is the content of a certificate file. Exactly one field is set.
+type storedCertificate struct {
+	bounded *certify.Certificate
+	proof   *prove.Certificate
+	sizes   *bysize.Certificates
+}
+
+func readStored(name string) (s storedCertificate, err error) {
+	s.bounded, err = molly.ReadCertificate(name)
+	if !errors.Is(err, certify.ErrNoCertificate) {
+		return s, err
+	}
+	file, other := os.ReadFile(name) // ReadCertificate has checked its type and size
+	switch {
+	case other != nil:
+		return s, other
+	case bysize.IsCertificate(file):
+		s.sizes, other = bysize.ParseCertificate(file)
+	default:
+		s.proof, other = prove.ParseCertificate(file)
+	}
+	switch {
+	case errors.Is(other, prove.ErrOtherFormat):
+		return s, err
+	case other != nil:
+		return s, fmt.Errorf("%s cannot be read as a certificate: %w", quote(name), other)
+	}
+	return s, nil
+}
+
+// isOld reports whether an earlier release wrote the file.
+func (s storedCertificate) isOld() bool {
+	switch {
+	case s.sizes != nil:
+		return !slices.ContainsFunc(s.sizes.Proofs, func(c *prove.Certificate) bool { return c.OldVersion == 0 })
+	case s.proof != nil:
+		return s.proof.OldVersion > 0
+	}
+	return s.bounded.OldVersion > 0
+}
+
+// checkUnbounded is check-certificate for a certificate from prove.
+func (t *tool) checkUnbounded(ctx context.Context, k *certificateCheck, program *molly.Program, c *prove.Certificate) error {
+	line := terminal.NewProgress(t.Stderr, 0)
+	line.Say("checking the certificate")
+	read, err := k.checkProof(ctx, program, c)
+	line.End()
+	if err != nil {
 		return err
 	}
-	if warning := text.LegacyScope(k.scope); warning != "" {
-		t.Complain("warning: " + warning)
-	}
-	if k.scope.FirstEdition {
-		old := edition.First(context.WithoutCancel(ctx), program.Program)
-		t.Complain(edition.Warning("certificate", program.Program, old))
-		program.Program = old
-	}
-	if unbounded != nil && scope.Omitted(program.Datalog(), unbounded) != nil {
+	t.warnOfMeanings(read)
+	c.Spec = read.Spec
+	p := read.Program.Datalog()
+	if scope.Omitted(p, c) != nil {
 		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
 	}
-	if unbounded != nil {
-		return t.accept(k, k.outdated("prove", false), wire.ValidProof(program.Datalog(), unbounded), func() error {
-			return text.CheckedProof(&t.Out, t.style, program.Name(), program.Datalog(), unbounded)
-		})
+	return t.accept(k, read, "prove", wire.ValidProof(p, c), func() error {
+		return text.CheckedProof(&t.Out, t.style, program.Name(), p, c)
+	})
+}
+
+// checkBounded is check-certificate for a certificate from verify.
+func (t *tool) checkBounded(ctx context.Context, k *certificateCheck, program *molly.Program, c *certify.Certificate) error {
+	line := terminal.NewProgress(t.Stderr, 0)
+	line.Say("checking the certificate")
+	var proof bytes.Buffer
+	read, err := k.check(ctx, program, c, &proof)
+	line.End()
+	if err != nil {
+		return err
 	}
-	if k.scope.LegacyQueues {
-		program.Program = cmp.Or(program.LegacyQueues(ctx), program.Program)
-	}
-	if k.scope.LegacyDefaults {
-		program.Program = cmp.Or(program.LegacyDefaults(ctx), program.Program)
-	}
-	if k.scope.Version1 {
-		program.Program = program.Version1()
-		t.Complain("warning: the certificate holds only under language version 1, in which never, boot, outage, member\n" +
-			"and now are ordinary relations; verify uses that version only with `// molly: language=1`")
-	}
+	t.warnOfMeanings(read)
+	c.Spec = read.Spec
+	p := read.Program.Datalog()
 	cnf, lrat := text.File{Name: k.cnf, Bytes: len(c.CNF)}, text.File{Name: k.lrat, Bytes: proof.Len()}
 	for _, f := range []struct {
 		name    string
@@ -164,41 +202,33 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	}
 	var out wire.CheckCertificate
 	if k.sources.json {
-		out, err = wire.ValidCertificate(program.Datalog(), c, wire.NewWritten(cnf.Name, cnf.Bytes), wire.NewWritten(lrat.Name, lrat.Bytes))
+		out, err = wire.ValidCertificate(p, c, wire.NewWritten(cnf.Name, cnf.Bytes), wire.NewWritten(lrat.Name, lrat.Bytes))
 		if err != nil {
 			return err
 		}
 	}
-	return t.accept(k, k.outdated("verify", c.Verdict == certify.Counterexample), out, func() error {
-		return text.CheckedFor(&t.Out, t.style, program.Name(), program.Datalog(), c, cnf, lrat)
+	return t.accept(k, read, "verify", out, func() error {
+		return text.CheckedFor(&t.Out, t.style, program.Name(), p, c, cnf, lrat)
 	})
 }
 
-// outdated returns why a valid certificate of some command does not apply to the spec as it is today, or "".
-func (k *certificateCheck) outdated(command string, refutes bool) string {
-	limits := k.scope
-	if refutes {
-		limits.FirstEdition = false // further invariants do not undo a violation
+func (t *tool) warnOfMeanings(read legacy.Reading) {
+	for _, warning := range read.Warnings() {
+		t.Complain("warning: " + warning)
 	}
-	if limits == (certify.Scope{}) {
-		return ""
-	}
-	return fmt.Sprintf("the certificate is valid only under the semantics of an earlier release; "+
-		"run molly %s again to get a new one", command)
 }
 
-// accept ends the command for a valid certificate, which is inconclusive if it is outdated.
-func (t *tool) accept(k *certificateCheck, outdated string, out wire.CheckCertificate, printText func() error) error {
+// accept ends the command for a valid certificate of another command. It is inconclusive if it is outdated.
+func (t *tool) accept(k *certificateCheck, read legacy.Reading, command string, out wire.CheckCertificate, printText func() error) error {
 	code := exitOK
-	if outdated != "" {
-		code = exitInconclusive
+	if read.Outdated() {
+		code, out.Inconclusive = exitInconclusive, legacy.Advice(command)
 	}
 	if k.sources.json {
-		out.Inconclusive = outdated
-		return cmp.Or(wire.Encode(&t.Out, out.Within(k.scope)), ended(code))
+		return cmp.Or(wire.Encode(&t.Out, out.Within(read)), ended(code))
 	}
-	if outdated != "" {
-		fmt.Fprintf(&t.Out, "%s: %s\n\nUnder those semantics:\n", t.style.Paint(text.Doubt, "inconclusive"), outdated)
+	if read.Outdated() {
+		fmt.Fprintf(&t.Out, "%s: %s\n\nUnder those semantics:\n", t.style.Paint(text.Doubt, "inconclusive"), out.Inconclusive)
 	}
 	return cmp.Or(printText(), ended(code))
 }
@@ -211,44 +241,35 @@ func (t *tool) reject(k *certificateCheck, reason string) error {
 	return cmp.Or(text.Invalid(&t.Out, t.style, reason), ended(exitCounterexample))
 }
 
-// checkUnbounded reads and checks a certificate from prove.
-func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Program, name string) (*prove.Certificate, error) {
-	file, err := os.ReadFile(name) // ReadCertificate has checked its type and size
-	if err != nil {
-		return nil, err
-	}
-	c, err := prove.ParseCertificate(file)
-	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read as a certificate: %w", quote(name), err)
-	}
-	return c, k.checkProof(ctx, program, c)
-}
-
-// checkProof checks a certificate from prove against the program and the requested failure model.
-func (k *certificateCheck) checkProof(ctx context.Context, program *molly.Program, c *prove.Certificate) (err error) {
+// checkProof checks a certificate from prove against the program and the requested failure model. The
+// reading has the whole program, even if the certificate is for some of its invariants.
+func (k *certificateCheck) checkProof(ctx context.Context, program *molly.Program, c *prove.Certificate) (legacy.Reading, error) {
 	if k.cnf != "" || k.lrat != "" {
-		return usageError("--cnf and --lrat require a certificate from verify; to cross-check prove, use compile --to aiger")
+		return legacy.Reading{}, usageError("--cnf and --lrat require a certificate from verify; to cross-check prove, use compile --to aiger")
 	}
-	k.scope, err = checkSelected(ctx, program, c)
-	if err == nil && (k.settle || k.asked) {
-		issued := edition.Matching(ctx, program.Program, certify.Identity, c.Program)
-		err = k.checkRequest(issued.Datalog(), c, program.ExpandRoles(k.spec.Settings()))
+	read, err := checkSelected(ctx, program, c)
+	if err != nil {
+		return read, err
 	}
-	return err
+	read.Program = legacy.Matching(context.WithoutCancel(ctx), program.Program, certify.Identity, c.Program)
+	if k.settle || k.asked {
+		err = k.checkRequest(read.Program.Datalog(), c, program.ExpandRoles(k.spec.Settings()))
+	}
+	return read, err
 }
 
 // checkSelected checks a certificate against the whole program, and then against the part that
 // prove --invariant would have selected. That part has no claims, even if it has all invariants.
-func checkSelected(ctx context.Context, program *molly.Program, c *prove.Certificate) (certify.Scope, error) {
-	limits, err := c.CheckScope(ctx, program.Program)
+func checkSelected(ctx context.Context, program *molly.Program, c *prove.Certificate) (legacy.Reading, error) {
+	read, err := c.CheckStored(ctx, program.Program)
 	p := program.Datalog()
 	differs := scope.Omitted(p, c) != nil || len(p.Claims()) > 0
 	if differs && isError[*certify.InvalidError](err) {
 		if selected, unknown := program.Select(c.Properties...); unknown == nil {
-			return c.CheckScope(ctx, selected.Program)
+			return c.CheckStored(ctx, selected.Program)
 		}
 	}
-	return limits, err
+	return read, err
 }
 
 // checkRequest checks that a valid certificate proves the whole program under the requested model.
@@ -276,24 +297,22 @@ func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate
 
 // check validates a certificate against the program and the requested failure model. With --lrat,
 // it writes the proof to proof.
-func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c *certify.Certificate, proof *bytes.Buffer) error {
+func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c *certify.Certificate, proof *bytes.Buffer) (none legacy.Reading, _ error) {
 	if c.Verdict != certify.Certified && (k.cnf != "" || k.lrat != "") {
-		return usageError("--cnf and --lrat require a proof, but this certificate contains a counterexample; replay it with molly run")
+		return none, usageError("--cnf and --lrat require a proof, but this certificate contains a counterexample; replay it with molly run")
 	}
 	if k.settle {
-		return &certify.InvalidError{Text: fmt.Sprintf(
+		return none, &certify.InvalidError{Text: fmt.Sprintf(
 			"--settle requires a proof for all bounds, but the certificate is for %v", c.Spec)}
 	}
 	if k.asked {
 		if err := program.CertificateAnswers(c, options(k.spec, verify.Options{Outcomes: k.outcomes})); err != nil {
-			return err
+			return none, err
 		}
 	}
 	var lrat io.Writer // must be a nil interface, not a nil *bytes.Buffer, without --lrat
 	if k.lrat != "" {
 		lrat = proof
 	}
-	var err error
-	k.scope, err = certify.CheckScope(ctx, program.Program, c, lrat)
-	return err
+	return legacy.CheckCertificate(ctx, program.Program, c, lrat)
 }

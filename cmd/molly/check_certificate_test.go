@@ -34,7 +34,7 @@ func unending(t *testing.T) map[string][]string {
 			t.Fatal(found)
 		}
 		c := &certify.Certificate{Invariant: certify.PrePost, Verdict: certify.Certified, CNF: "p cnf 0 0\n", Proof: "0\n"}
-		c.Question = certify.Question{Program: certify.Digest(p), Nodes: nodes, Spec: spec, Outcomes: certify.AllOutcomes}
+		c.Question = certify.Question{Program: certify.Identity(p), Nodes: nodes, Spec: spec, Outcomes: certify.AllOutcomes}
 		if err := os.WriteFile(file+".cert", c.Bytes(), 0o666); err != nil {
 			t.Fatal(err)
 		}

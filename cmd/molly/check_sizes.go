@@ -11,19 +11,17 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/front/bysize"
+	"molly/internal/front/cli"
 	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
+	"molly/internal/legacy"
 	"molly/internal/spec/claim"
 	"molly/internal/spec/roles"
 	"molly/verify/certify"
 )
 
 // checkSizes is check-certificate for a file with the proofs of several sizes.
-func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *molly.Program, name string, file []byte) error {
-	all, err := bysize.ParseCertificate(file)
-	if err != nil {
-		return usageError("%s cannot be read as a certificate: %v", quote(name), err)
-	}
+func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *molly.Program, all *bysize.Certificates) error {
 	if why := all.MissesRequest(program); why != "" {
 		return t.reject(k, why)
 	}
@@ -34,8 +32,9 @@ func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *mol
 	for i, proof := range all.Proofs {
 		line.Say(fmt.Sprintf("checking proof %d of %d", i+1, len(all.Proofs)))
 		resized, size, err := all.ProgramOf(ctx, program, proof)
+		var read legacy.Reading
 		if err == nil {
-			err = k.checkProof(ctx, resized, proof)
+			read, err = k.checkProof(ctx, resized, proof)
 		}
 		if invalid, is := errors.AsType[*certify.InvalidError](err); is {
 			line.End()
@@ -43,11 +42,15 @@ func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *mol
 		} else if err != nil {
 			return err
 		}
-		// The first line states one result, so no proof may cover less than the others.
-		first := all.Proofs[0]
-		if k.scope != (certify.Scope{}) || !slices.Equal(proof.Properties, first.Properties) {
+		if read.Outdated() {
 			line.End()
-			return t.reject(k, "its proofs differ in their invariants or in the meaning of the spec")
+			t.warnOfMeanings(read)
+			return cli.Exit(exitInconclusive, fmt.Sprintf("proof %d of %d: %s", i+1, len(all.Proofs), legacy.Advice("prove")))
+		}
+		// The first line states one result, so no proof may cover less than the others.
+		if !slices.Equal(proof.Properties, all.Proofs[0].Properties) {
+			line.End()
+			return t.reject(k, "its proofs differ in their invariants")
 		}
 		sizes.Counts, programs = append(sizes.Counts, size), append(programs, resized)
 		out.Sizes = append(out.Sizes, wire.CheckedSize{Size: size, Proof: wire.ValidProof(resized.Datalog(), proof)})
@@ -65,6 +68,7 @@ func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *mol
 	}
 	sentence := bysize.WithConditions("the certificate has a proof for "+sizes.Describe(), claims)
 	fmt.Fprintf(&t.Out, "%s: %s\n", t.style.Paint(text.Good, "valid"), sentence)
+	var err error
 	for i, proof := range all.Proofs {
 		fmt.Fprintf(&t.Out, "\nWith %s:\n", roles.Sizes{Role: all.Role, Counts: sizes.Counts[i : i+1]}.Describe())
 		err = cmp.Or(err, text.CheckedProof(&t.Out, t.style, program.Name(), programs[i].Datalog(), proof))

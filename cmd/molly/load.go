@@ -20,6 +20,7 @@ type sources struct {
 	json    bool
 
 	invariants []string
+	forOldFile bool // the program is for a certificate of an earlier release
 }
 
 func (s *sources) register(c *cobra.Command) {
@@ -48,7 +49,11 @@ func options(s flagvalue.Setting, o verify.Options) molly.Options {
 
 // read loads the files as one program. The error is a *molly.LoadError or the context's.
 func (t *tool) read(s sources, files []string) (*molly.Program, error) {
-	return molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin}.Load(t.Context(), files...)
+	from := molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin}
+	if s.forOldFile {
+		return from.LoadForOldFile(t.Context(), files...)
+	}
+	return from.Load(t.Context(), files...)
 }
 
 // load is like read, but prints the program's errors and applies --invariant. The caller prints the

@@ -143,11 +143,6 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 			return err
 		}
 		defer plan.Journal.Close()
-		resumed := e.Spec
-		resumed.Legacy = plan.Journal.Legacy(e.Spec)
-		if e.Datalog().Weakened(resumed) {
-			e.Complain("warning: " + text.LegacyJournal)
-		}
 	}
 	subject := e.sweptSubject(c.Context())
 	e.Show(e.warnings)

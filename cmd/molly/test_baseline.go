@@ -12,7 +12,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
-	"molly/internal/spec/edition"
+	"molly/internal/legacy"
 	"molly/verify/expect"
 )
 
@@ -64,8 +64,8 @@ func (t *tool) warnOfEditions(ctx context.Context, changes []expect.Change, test
 		if i < 0 || x.Program == nil {
 			continue
 		}
-		if old := edition.Matching(ctx, x.Program, expect.Identity, changes[i].Before.Program); old != x.Program {
-			t.Complain(edition.Warning("baseline of "+x.Name, x.Program, old))
+		if old := legacy.Matching(ctx, x.Program, expect.Identity, changes[i].Before.Program); old != x.Program {
+			t.Complain("warning: " + legacy.ArchiveWarning("baseline of "+x.Name, old))
 		}
 	}
 }

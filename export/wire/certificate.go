@@ -1,7 +1,10 @@
 package wire
 
 import (
+	"slices"
+
 	"molly/datalog"
+	"molly/internal/legacy"
 	"molly/provenance"
 	"molly/verify"
 	"molly/verify/certify"
@@ -91,12 +94,14 @@ func ValidCertificate(p *datalog.Program, c *certify.Certificate, cnf, lrat *Wri
 }
 
 // Within returns the result with the limits of a certificate of an earlier release.
-func (c CheckCertificate) Within(scope certify.Scope) CheckCertificate {
-	if scope.Version1 {
-		c.Language = 1
+func (c CheckCertificate) Within(read legacy.Reading) CheckCertificate {
+	for _, m := range read.Meanings {
+		if m == legacy.Language1 {
+			c.Language = 1
+		} else {
+			c.Legacy = true
+		}
 	}
-	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults || scope.DueTimes || scope.LegacyQueues || scope.LegacyBranches ||
-		scope.MergedCopies || scope.Release7 || scope.FirstEdition || scope.LegacyDivision
-	c.LegacyQueues = scope.LegacyQueues
+	c.LegacyQueues = slices.Contains(read.Meanings, legacy.SetQueues)
 	return c
 }

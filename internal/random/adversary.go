@@ -140,7 +140,7 @@ func (a *adversary) pause(node string, time int) []failure.Fault {
 		return nil
 	}
 	f := failure.PauseOf(node, time, time+a.wait(a.spec.EFF-time))
-	f.Unsent = a.spec.PausesHoldMessages() && !a.spec.Legacy && a.chance(unsentRate)
+	f.Unsent = a.spec.PausesHoldMessages() && a.chance(unsentRate)
 	a.used[budget]++
 	a.resumes[node] = f.Until
 	return a.spend(f)

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -21,7 +22,7 @@ import (
 // Question is the verification problem that a certificate answers. The inputs of Spec come from the
 // program and are not stored.
 type Question struct {
-	Program   string       `json:"program"`             // its Identity or Digest
+	Program   string       `json:"program"`             // its Identity
 	Constants []string     `json:"constants,omitempty"` // overridden constants, such as K=5
 	Nodes     []string     `json:"nodes"`
 	Spec      failure.Spec `json:"spec"`
@@ -30,12 +31,14 @@ type Question struct {
 
 // Certificate is a verdict with its evidence.
 type Certificate struct {
+	// OldVersion is the format version of a file that an earlier release wrote, or 0.
+	OldVersion int `json:"-"`
+
 	Question
 	Invariant string `json:"invariant"` // such as PrePost
 	Verdict   string `json:"verdict"`   // Certified or Counterexample
 	Vacuous   bool   `json:"vacuous"`   // the invariant is vacuous in the failure-free run
-	// Inboxes means that the program has queues, and that they are not those of
-	// [dedalus.Program.LegacyQueues].
+	// Inboxes means that the program has queues.
 	Inboxes bool `json:"inboxes,omitempty"`
 	// Refined is [datalog.Program.RefinedChoices].
 	Refined bool `json:"refined,omitempty"`
@@ -72,25 +75,17 @@ const (
 	Counterexample = "counterexample"
 )
 
+// version is the format version of new certificates. Older ones have the same syntax.
+const version = 7
+
 // The section markers of a certificate file.
 const (
-	begin         = "molly certificate 1\n"
-	beginWide     = "molly certificate 2\n" // for problems that version 1 cannot express
-	beginIdentity = "molly certificate 3\n" // the program is named by its Identity
-	beginPruned   = "molly certificate 4\n" // the certificate has the Impossible field or proof hints
-	beginRevised  = "molly certificate 5\n" // it has restarts, pauses or skew, without failure.Spec.Legacy
-	beginInboxes  = "molly certificate 6\n" // it has the field Inboxes or Refined
-	cnfStart      = "-- cnf\n"
-	proofStart    = "-- proof\n"
-	hintsStart    = "-- hints\n"
-	end           = "-- end\n"
+	formatName = "molly certificate "
+	cnfStart   = "-- cnf\n"
+	proofStart = "-- proof\n"
+	hintsStart = "-- hints\n"
+	end        = "-- end\n"
 )
-
-// Digest hashes the exact bytes of all source files in load order: it is the SHA-256 of their
-// SHA-256 hashes, one per line.
-func Digest(p *dedalus.Program) string {
-	return hashSources(p, func(s dedalus.Source) string { return hash(s.Bytes()) })
-}
 
 func hash(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(text)) }
 
@@ -144,35 +139,15 @@ func (q Question) of(p *datalog.Program) *Question {
 	return &q
 }
 
-// begin returns the file's first line, with the oldest format version that can express c.
-func (c *Certificate) begin() string {
-	if c.Inboxes || c.Refined {
-		return beginInboxes
-	}
-	if c.Spec.Revised() && !c.Spec.Legacy {
-		return beginRevised
-	}
-	if len(c.Impossible)+len(c.Hints) > 0 {
-		return beginPruned
-	}
-	if strings.HasPrefix(c.Program, identityPrefix) {
-		return beginIdentity
-	}
-	spec := c.Spec
-	spec.Inputs = nil
-	classicInvariant := c.Invariant == PrePost || c.Invariant == Persistent
-	if spec.Classic() && classicInvariant && len(c.Inputs)+len(c.Constants) == 0 {
-		return begin
-	}
-	return beginWide
-}
+// firstLine returns the line that begins a file of some format version.
+func firstLine(version int) string { return fmt.Sprintf("%s%d\n", formatName, version) }
 
 // Bytes returns the certificate file, with a freshly computed Seal.
 func (c *Certificate) Bytes() []byte {
 	sealed := *c
 	sealed.Seal = ""
 	sealed.Seal = hash(sealed.header())
-	file := append([]byte(c.begin()), sealed.header()...)
+	file := append([]byte(firstLine(cmp.Or(c.OldVersion, version))), sealed.header()...)
 	if c.Verdict == Certified {
 		file = append(file, cnfStart+c.CNF+proofStart+c.Proof...)
 		if c.Hints != "" {
@@ -194,7 +169,7 @@ func (c *Certificate) header() []byte {
 }
 
 // ErrNoCertificate reports that a file is not a certificate of a supported version.
-var ErrNoCertificate = errors.New(`the first line must be "molly certificate N", with N from 1 to 6`)
+var ErrNoCertificate = fmt.Errorf(`the first line must be "%sN", with N from 1 to %d`, formatName, version)
 
 // Parse reads a certificate file. The format is canonical: the result must print as the same bytes,
 // except for encoding, line endings and final newlines. It fails with ErrNoCertificate, or if the
@@ -205,10 +180,11 @@ func Parse(file []byte) (*Certificate, error) {
 		file = append(slices.Clip(bytes.TrimRightFunc(file, unicode.IsSpace)), '\n')
 	}
 	first := file[:bytes.IndexByte(file, '\n')+1]
-	if bytes.HasPrefix(first, []byte("molly certificate ")) && len(bytes.TrimSpace(first)) < len(first)-1 {
+	if bytes.HasPrefix(first, []byte(formatName)) && len(bytes.TrimSpace(first)) < len(first)-1 {
 		return nil, errors.New("line 1 has trailing white space, which the format does not allow")
 	}
-	if !slices.Contains([]string{begin, beginWide, beginIdentity, beginPruned, beginRevised, beginInboxes}, string(first)) {
+	stored, _ := strconv.Atoi(strings.TrimSpace(strings.TrimPrefix(string(first), formatName)))
+	if stored < 1 || stored > version || string(first) != firstLine(stored) {
 		return nil, ErrNoCertificate
 	}
 	header, complete := bytes.CutSuffix(file[len(first):], []byte(end))
@@ -216,6 +192,9 @@ func Parse(file []byte) (*Certificate, error) {
 		return nil, errors.New("the file is truncated: its last line is not \"-- end\"")
 	}
 	c := &Certificate{}
+	if stored < version {
+		c.OldVersion = stored
+	}
 	header, rest, _ := bytes.Cut(header, []byte("\n"+cnfStart))
 	cnf, proof, _ := bytes.Cut(rest, []byte(proofStart))
 	proof, hints, _ := bytes.Cut(proof, []byte(hintsStart))
@@ -225,12 +204,10 @@ func Parse(file []byte) (*Certificate, error) {
 	if err := fields.Decode(c); err != nil {
 		return nil, fmt.Errorf("invalid header: %w", err)
 	}
-	// Legacy is not stored: the version implies it.
-	c.Spec.Legacy = c.Spec.Revised() && string(first) != beginRevised && string(first) != beginInboxes
 	if err := c.checkFields(); err != nil {
 		return nil, err
 	}
-	// Printing again checks the seal and the version. It also rejects JSON that another reader
+	// Printing again checks the seal. It also rejects JSON that another reader
 	// could interpret differently, such as a repeated key.
 	if printed := c.Bytes(); !bytes.Equal(printed, file) {
 		return nil, fmt.Errorf("line %d is not in canonical form or was edited", firstDifference(string(printed), string(file)))

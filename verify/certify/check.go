@@ -3,7 +3,6 @@ package certify
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -13,7 +12,6 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/spec/edition"
 )
 
 // InvalidError reports why a certificate is invalid.
@@ -23,118 +21,21 @@ func (e *InvalidError) Error() string { return e.Text }
 
 func invalid(format string, args ...any) error { return &InvalidError{fmt.Sprintf(format, args...)} }
 
-// Check checks a certificate against a program. It fails with an *InvalidError, or inconclusively
-// with a *SizeError or the context's error.
+// Check checks a certificate against a program, under today's meaning of the language. It fails with an
+// *InvalidError, or inconclusively with a *SizeError or the context's error.
 //
 // If lrat is not nil, it receives the proof in LRAT format as it is checked, and write errors are
 // returned too.
 func Check(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) error {
-	_, err := CheckScope(ctx, program, c, lrat)
-	return err
-}
-
-// CheckVersion is [Check], and also reports whether the certificate holds only under version 1 of
-// the language.
-//
-// Deprecated: Use [CheckScope], which reports every limit of an old certificate.
-func CheckVersion(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (version1 bool, err error) {
-	scope, err := CheckScope(ctx, program, c, lrat)
-	return scope.Version1, err
-}
-
-// Scope lists the ways in which a valid certificate of an earlier release covers less than a new one.
-type Scope struct {
-	Version1       bool // it holds only under version 1 of the language
-	LegacyFaults   bool // it omits some faults; see [failure.Spec.Legacy]
-	LegacyDefaults bool // it holds only for [dedalus.Program.LegacyDefaults]
-	DueTimes       bool // it holds only for [datalog.Program.WithDueTimes]
-	LegacyQueues   bool // it is for [dedalus.Program.LegacyQueues]
-	LegacyBranches bool // it holds only for [datalog.Program.WithUnguardedBranches]
-	MergedCopies   bool // it holds only for [datalog.Program.WithMergedCopies]
-	Release7       bool // it holds only for [datalog.Program.AsRelease7]
-	FirstEdition   bool // it omits the invariants that a bundled spec has gained since release 0.10.0
-	LegacyDivision bool // it holds only for [dedalus.Program.LegacyDivision]
-}
-
-// CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
-// the meaning of the language that they were written for, so the current one is tried first.
-func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (scope Scope, err error) {
-	issued := edition.Matching(ctx, program, Identity, c.Program)
-	scope, err = c.checkAnyMeaning(ctx, issued, lrat)
-	if old := issued.LegacyDivision(); old != nil && isInvalid(err) {
-		if oldScope, oldErr := c.checkAnyMeaning(ctx, old, lrat); !isInvalid(oldErr) {
-			scope, err = oldScope, oldErr
-			scope.LegacyDivision = true
-		}
-	}
-	scope.FirstEdition = issued != program
-	return scope, err
-}
-
-// checkAnyMeaning checks a certificate, and retries a rejected one under the earlier meanings of faults and declarations.
-func (c *Certificate) checkAnyMeaning(ctx context.Context, program *dedalus.Program, lrat io.Writer) (scope Scope, err error) {
 	// The evidence applies only to the source and constants that it was issued for.
-	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program), CheckRoles(program, c.Nodes)); err != nil {
-		return scope, err
+	err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program), CheckRoles(program, c.Nodes))
+	if err != nil {
+		return err
 	}
-	if program, scope.LegacyQueues, err = WithQueuesOf(ctx, program, c.Inboxes); err != nil {
-		return scope, err
+	if c.Inboxes != (program.Datalog().Queues != nil) {
+		return invalid("the field inboxes does not match the program's queues")
 	}
-	scope.LegacyFaults = program.Datalog().Weakened(c.Spec)
-	err = c.checkVerdict(ctx, program.Datalog(), lrat)
-	if !isInvalid(err) {
-		return scope, err // valid or inconclusive
-	}
-
-	// Each earlier meaning gets the full check. Success proves nothing about the current meaning, so
-	// the scope must record it. A nil program means that the earlier meaning does not apply.
-	validFor := func(old *datalog.Program) bool {
-		if old == nil {
-			return false
-		}
-		failed := c.checkVerdict(ctx, old, lrat)
-		if failed != nil && (ctx.Err() != nil || errors.As(failed, new(*SizeError))) {
-			err = failed // the certificate may be valid for this meaning
-		}
-		return failed == nil
-	}
-	current := program.Datalog()
-	if validFor(current.AsRelease7(c.Spec)) {
-		scope.Release7 = true
-		return scope, nil
-	}
-	if validFor(current.WithDueTimes(c.Spec)) {
-		scope.DueTimes = true
-		return scope, nil
-	}
-	if validFor(current.WithUnguardedBranches(c.Spec)) {
-		scope.LegacyBranches = true
-		return scope, nil
-	}
-	if merged := current.WithMergedCopies(c.Spec); merged != nil {
-		for _, old := range []*datalog.Program{merged, merged.WithUnguardedBranches(c.Spec)} {
-			if validFor(old) {
-				scope.MergedCopies = true
-				scope.LegacyBranches = old != merged
-				return scope, nil
-			}
-		}
-	}
-
-	// The remaining meanings predate format versions 5 and 6.
-	version := c.begin()
-	if version == beginRevised || version == beginInboxes {
-		return scope, err
-	}
-	if old := program.Version1(); old != nil && version == begin {
-		scope.Version1 = true
-		return scope, c.checkVerdict(ctx, old.Datalog(), lrat)
-	}
-	if old := program.LegacyDefaults(ctx); old != nil && validFor(old.Datalog()) {
-		scope.LegacyDefaults = true
-		return scope, nil
-	}
-	return scope, cmp.Or(context.Cause(ctx), err)
+	return c.checkVerdict(ctx, program.Datalog(), lrat)
 }
 
 // CheckRoles returns an *InvalidError if the nodes of a certificate lack a node of a role. That node would take no
@@ -149,23 +50,6 @@ func CheckRoles(p *dedalus.Program, nodes []string) error {
 		}
 	}
 	return nil
-}
-
-func isInvalid(err error) bool {
-	_, wrong := err.(*InvalidError)
-	return wrong
-}
-
-// WithQueuesOf returns a program with the queues that a certificate assumes, given its field Inboxes,
-// and reports whether they are those of an earlier release.
-func WithQueuesOf(ctx context.Context, p *dedalus.Program, inboxes bool) (_ *dedalus.Program, legacy bool, err error) {
-	switch queues := p.Datalog().Queues != nil; {
-	case inboxes && !queues:
-		return nil, false, invalid("the certificate is for a program with a queue")
-	case inboxes || !queues:
-		return p, false, nil
-	}
-	return p.LegacyQueues(ctx), true, context.Cause(ctx)
 }
 
 // WithChoices returns a program with the inputs that the certificate's scenarios and clauses refer to.
@@ -184,7 +68,7 @@ func (c *Certificate) listing(p *datalog.Program) *datalog.Program {
 	return p.WithCoarseChoices()
 }
 
-// checkVerdict checks the verdict and its evidence under one meaning of the program.
+// checkVerdict checks the verdict and its evidence.
 func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat io.Writer) error {
 	if c.Invariant != InvariantOf(p) {
 		return invalid("its invariant does not match the program")

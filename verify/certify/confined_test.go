@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/legacy"
 	"molly/protocols"
 	"molly/verify/certify"
 )
@@ -27,8 +28,8 @@ func TestIdentityOfAConstantNamedLikeABundledVariable(t *testing.T) {
 		if same := certify.Identity(p) == c.released; same != c.wantSame {
 			t.Errorf("const %s: Identity is the released one: %t, want %t", c.constant, same, c.wantSame)
 		}
-		if known := certify.LegacyDigests(p) != nil; known != c.wantSame {
-			t.Errorf("const %s: has LegacyDigests: %t, want %t", c.constant, known, c.wantSame)
+		if known := legacy.Digests(p) != nil; known != c.wantSame {
+			t.Errorf("const %s: has digests: %t, want %t", c.constant, known, c.wantSame)
 		}
 	}
 }

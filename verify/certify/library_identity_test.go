@@ -18,7 +18,7 @@ func TestReleasedProtocolsKeepTheirIdentity(t *testing.T) {
 	for line := range strings.Lines(string(list)) {
 		name, want, _ := strings.Cut(strings.TrimSpace(line), " ")
 		text, _ := protocols.Text(name)
-		if got := sourceIdentity(dedalus.Source{Name: name, Text: text}); got != want {
+		if got := SourceIdentity(dedalus.Source{Name: name, Text: text}); got != want {
 			t.Errorf("%s has changed; if only its directive differs, add %q: %q to raisedBounds", name, got, want)
 		}
 	}

@@ -76,7 +76,7 @@ func TestFaultsTooMany(t *testing.T) {
 // The error for a loop of unknown facts includes the loop's number.
 func TestLoopsAreNumbered(t *testing.T) {
 	p := parsed(t, `p("a")@1; pre(N) :- p(N); post(N) :- p(N);`)
-	q := Question{Program: Digest(p), Nodes: []string{"a"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes}
+	q := Question{Program: Identity(p), Nodes: []string{"a"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes}
 	k, err := newCheck(context.Background(), p.Datalog(), &q)
 	if err != nil {
 		t.Fatal(err)
@@ -95,7 +95,7 @@ func TestNoRowOfOverflow(t *testing.T) {
 got(N, X)@next :- got(N, X);
 tot(N, sum<X>) :- got(N, X);
 pre(N) :- w(N, _); post(N) :- tot(N, _); post(N) :- w(N, _);`)
-	q := Question{Program: Digest(p), Nodes: []string{"a", "b"}, Spec: failure.Spec{EOT: 2, EFF: 2}, Outcomes: AllOutcomes}
+	q := Question{Program: Identity(p), Nodes: []string{"a", "b"}, Spec: failure.Spec{EOT: 2, EFF: 2}, Outcomes: AllOutcomes}
 	plain, err := Ask(context.Background(), p.Datalog(), &q)
 	if err != nil {
 		t.Fatal(err)

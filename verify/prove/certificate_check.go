@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"molly/circuit"
+	"molly/dedalus"
 	"molly/internal/base/meter"
+	"molly/internal/legacy"
 	"molly/internal/spec/obstacle"
 	"molly/verify/prove/internal/explicit"
 	"molly/verify/prove/internal/proofcheck"
@@ -14,32 +16,42 @@ import (
 
 // This file connects a [Certificate] to package proofcheck.
 
-// proof copies every field of a certificate.
-func (c *Certificate) proof() *proofcheck.Proof {
-	proof := &proofcheck.Proof{
-		Program: c.Program, Constants: c.Constants, Properties: c.Properties, Nodes: c.Nodes, Spec: c.Spec,
-		FailureFree: c.FailureFree, Settle: c.Settle, Caps: c.Caps, Recovery: c.Recovery, Inboxes: c.Inboxes,
-		Invariant: proofcheck.Invariant{
-			Timers: c.Timers, Counters: c.Counters, CapsUntilEFF: c.CapsUntilEFF, Relative: c.Relative,
-			PastCrashes: c.PastCrashes, Capacity: c.Capacity, Rounds: c.Rounds, State: c.State,
-			Clauses: c.Clauses, States: c.States, Symmetric: c.Symmetric, Interleaved: c.Interleaved,
-		},
+// Check returns nil if the certificate proves its claim about p under today's meaning of the language, and a
+// *certify.InvalidError if it does not. It builds the transition system again and trusts that construction,
+// package eval and the SAT solver, but nothing that the search computed. It does not check that the recovery time is
+// minimal, and checks neither vacuity nor `sometimes` claims. Like [Prove], it also tests the proof on concrete runs.
+//
+// For a proof by interleaved steps, it trusts their reduction and the reference evaluator instead. For a
+// proof by lemmas, the transition system is an abstraction that contains every run.
+func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
+	read, err := c.CheckStored(ctx, p)
+	if err == nil && read.Outdated() {
+		return invalid("%s", legacy.Advice("prove"))
 	}
-	if c.Ranks != nil {
-		proof.Ranks = make([]translate.Ranking, len(c.Ranks))
+	return err
+}
+
+// CheckStored is like [Certificate.Check], but also accepts a file of an earlier release that is valid only
+// under that release's semantics. Such a reading is outdated, and proves nothing about p.
+func (c *Certificate) CheckStored(ctx context.Context, p *dedalus.Program) (legacy.Reading, error) {
+	var h checkHints
+	var checked proofcheck.Checked
+	file := legacy.File{ProofVersion: c.OldVersion, Program: c.Program, Spec: c.Spec, Inboxes: c.Inboxes}
+	read, err := file.Check(ctx, p, func(r legacy.Reading) (err error) {
+		attempt := *c
+		attempt.Spec = r.Spec
+		h = checkHints{options: attempt.Options()}
+		hints := proofcheck.Hints{Observe: h.observe, Enumerate: h.enumerate}
+		checked, err = (*proofcheck.Proof)(&attempt).Check(ctx, r.Program, hints)
+		return err
+	})
+	switch {
+	case err != nil:
+		return read, untranslatable(p.Datalog(), err)
+	case read.Outdated(): // it is no pass, and the searches of a validation know only today's semantics
+		return read, nil
 	}
-	for i, ranking := range c.Ranks {
-		proof.Ranks[i] = translate.Ranking(ranking)
-	}
-	if a := c.Abstraction; a != nil {
-		proof.Abstraction = &proofcheck.Abstraction{
-			CountsRestarts: a.CountsRestarts, ConsumesMessages: a.ConsumesMessages,
-			ConsumesQueued: a.ConsumesQueued, CountsCopies: a.CountsCopies, TiesParts: a.TiesParts,
-			Timing: a.Timing, Floors: a.Floors, Tuples: a.Tuples, Sets: a.Sets,
-			Progress: (*proofcheck.ProgressProof)(a.Progress),
-		}
-	}
-	return proof
+	return read, c.validate(ctx, checked, h.system)
 }
 
 // checkHints implements [proofcheck.Hints] with the code of the searches.

@@ -3,7 +3,6 @@ package prove
 import (
 	"context"
 	"errors"
-	"reflect"
 	"testing"
 
 	"molly/circuit"
@@ -54,51 +53,6 @@ func TestAnEnumerationIsOnlyAHint(t *testing.T) {
 		states.Count--
 		return states, err
 	}
-	_, err := c.proof().Check(t.Context(), p, proofcheck.Hints{Observe: h.observe, Enumerate: incomplete})
+	_, err := (*proofcheck.Proof)(c).Check(t.Context(), p, proofcheck.Hints{Observe: h.observe, Enumerate: incomplete})
 	wantRejection(t, err, "not among the states")
-}
-
-// The checker would ignore a field that is not copied, even if it is part of the claim.
-func TestTheCheckerGetsEveryField(t *testing.T) {
-	c := &Certificate{}
-	fillFields(reflect.ValueOf(c).Elem())
-	wantCopied(t, reflect.ValueOf(c).Elem(), reflect.ValueOf(c.proof()).Elem())
-}
-
-// fillFields gives each exported field a value other than its zero value.
-func fillFields(v reflect.Value) {
-	switch v.Kind() {
-	case reflect.Struct:
-		for field, value := range v.Fields() {
-			if field.IsExported() {
-				fillFields(value)
-			}
-		}
-	case reflect.Pointer:
-		v.Set(reflect.New(v.Type().Elem()))
-		fillFields(v.Elem())
-	case reflect.Slice:
-		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
-	case reflect.Map:
-		v.Set(reflect.MakeMap(v.Type()))
-	case reflect.Bool:
-		v.SetBool(true)
-	case reflect.Int:
-		v.SetInt(1)
-	case reflect.String:
-		v.SetString("x")
-	}
-}
-
-func wantCopied(t *testing.T, from, to reflect.Value) {
-	for field, value := range from.Fields() {
-		copied := to.FieldByName(field.Name)
-		switch {
-		case !field.IsExported():
-		case !copied.IsValid() || copied.IsZero():
-			t.Errorf("%s.%s is not copied", from.Type(), field.Name)
-		case reflect.Indirect(value).Kind() == reflect.Struct:
-			wantCopied(t, reflect.Indirect(value), reflect.Indirect(copied))
-		}
-	}
 }

@@ -75,7 +75,7 @@ func TestLemmasCountCopiesAfterSlowGrowth(t *testing.T) {
 
 func TestLemmasNameCountedCopies(t *testing.T) {
 	r := byLemmas(t, parse(t, "// molly: nodes=a,b async=reliable\n"+threeCopies+`never("x") :- got(_, 4);`), nil)
-	got := slices.Concat(r.Invariant.labels...)
+	got := slices.Concat(r.Invariant.Labels...)
 	for _, want := range []string{"[m(_) is in flight]", "[copies of m(_) >= 2]"} {
 		if !slices.Contains(got, want) {
 			t.Errorf("the patterns are %q, want %s among them", got, want)

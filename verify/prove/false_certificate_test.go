@@ -134,7 +134,7 @@ func checkClaimedVerdict(t *testing.T, q falseProperty, version int, violated bo
 	}
 	c.Vacuous = !violated && !hasNever
 	if version <= 2 {
-		c.Program = certify.Digest(p)
+		c.Program = certify.Identity(p)
 	}
 	if verdict == certify.Certified {
 		plain, err := certify.Ask(t.Context(), p.Datalog(), &c.Question)

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"molly/verify/prove/internal/proofcheck"
 )
 
 // Release 0.13.0 proved each spec in testdata/flawed, and wrote the certificate beside it. The translations must
@@ -32,7 +34,7 @@ func TestFlawedSpecsHaveNoProof(t *testing.T) {
 		must(t, err)
 		c, err := ParseCertificate(file)
 		must(t, err)
-		must(t, c.proof().CheckClaim(p))
+		must(t, (*proofcheck.Proof)(c).CheckClaim(p))
 		if err := c.Check(t.Context(), p); !isInvalid(err) {
 			t.Errorf("%s: the check of the certificate returns %v", name, err)
 		}

@@ -15,5 +15,5 @@ func (m *model) seeds() (s lemmas.Seeds) {
 	isAdded := func(node string) bool { return !slices.Contains(smaller.Options.Nodes, node) }
 	grown := m.Source.Roles[m.Options.Nodes[slices.IndexFunc(m.Options.Nodes, isAdded)]]
 	isOutside := func(node string) bool { return m.Source.Roles[node] != grown }
-	return lemmas.Seeds{Harvests: smaller.Invariant.harvests, Role: slices.DeleteFunc(slices.Clone(m.Options.Nodes), isOutside)}
+	return lemmas.Seeds{Harvests: smaller.harvests, Role: slices.DeleteFunc(slices.Clone(m.Options.Nodes), isOutside)}
 }

@@ -155,8 +155,8 @@ func decidesEverywhere(t *testing.T, text string, violated bool) error {
 	if err != nil {
 		return err
 	}
-	if scope, err := certify.CheckScope(t.Context(), p, bounded, nil); err != nil || scope != (certify.Scope{}) {
-		return fmt.Errorf("the certificate has the scope %+v (error: %v)", scope, err)
+	if err := certify.Check(t.Context(), p, bounded, nil); err != nil {
+		return err
 	}
 	all := prove.Options{Spec: s.Spec, Nodes: s.Nodes, NoSearch: true}
 	return errors.Join(proves(t, p, all, violated), proves(t, p, all.OnlyCircuit(), violated))

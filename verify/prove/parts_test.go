@@ -27,7 +27,7 @@ func TestLemmasTiePartsToTheirHeader(t *testing.T) {
 		t.Fatalf("got %s (%s), want a proof", r.Verdict, r.NoLemmas)
 	}
 	namesHeader := func(label string) bool { return strings.Contains(label, "was sent with listing(_, ") }
-	if labels := slices.Concat(r.Invariant.labels...); !slices.ContainsFunc(labels, namesHeader) {
+	if labels := slices.Concat(r.Invariant.Labels...); !slices.ContainsFunc(labels, namesHeader) {
 		t.Errorf("the patterns are %q, want one of a part with its header", labels)
 	}
 

@@ -293,7 +293,7 @@ func TestFormulasUseSourceTerms(t *testing.T) {
 	if !slices.ContainsFunc(slices.Concat(r.Invariant.State...), internal.MatchString) {
 		t.Fatal("the program has no helpers")
 	}
-	for _, formula := range r.Invariant.Formulas() {
+	for _, formula := range r.Formulas() {
 		if internal.MatchString(formula) {
 			t.Error(formula)
 		}

@@ -136,9 +136,6 @@ func TestCertificateOfARecoveryTimeBySteps(t *testing.T) {
 	file := eventually(t, p).Certificate(p).Bytes()
 	c, err := ParseCertificate(file)
 	must(t, err)
-	if !strings.HasPrefix(string(file), countedStepsHeader+"\n") {
-		t.Errorf("the file is %s", file)
-	}
 	must(t, c.Check(t.Context(), p))
 	for c.Recovery = 0; c.Recovery < 3; c.Recovery++ {
 		wantRejection(t, c.Check(t.Context(), p), "after the recovery time")

@@ -40,7 +40,7 @@ func TestSeedsProveNothingFalse(t *testing.T) {
 			must(t, r.Certificate(p).Check(t.Context(), p))
 		}
 	}
-	if n := len(smaller.Invariant.harvests); n != 2 {
+	if n := len(smaller.harvests); n != 2 {
 		t.Errorf("the last proof has the lemmas of %d sizes, want 2", n)
 	}
 }

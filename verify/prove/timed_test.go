@@ -55,22 +55,17 @@ func TestTheCheckOfTimedLemmasRejectsDamage(t *testing.T) {
 	}
 }
 
-// Release 0.13.0 reads up to version 11, and calls a proof invalid if a term with a time can reach 2⁶².
-func TestLargeTermsNeedVersion12(t *testing.T) {
-	for factor, want := range map[string]string{"4000": timedHeader, "5000": partsHeader} {
-		premises := `notin valid("s"), localtime("c", T), (T * ` + factor + `) % 7 != 3;`
-		p := parse(t, strings.Replace(lease, `notin valid("s");`, premises, 1))
-		proof := byLemmas(t, p, nil)
-		if proof.Verdict != Proved {
-			t.Fatalf("factor %s: got %s (%s), want a proof", factor, proof.Verdict, proof.NoLemmas)
-		}
-		c, err := ParseCertificate(proof.Certificate(p).Bytes())
-		must(t, err)
-		must(t, c.Check(t.Context(), p))
-		if got := c.header(); got != want {
-			t.Errorf("factor %s: line 1 is %q, want %q", factor, got, want)
-		}
+// Release 0.13.0 refused a term with a time that can reach 2⁶².
+func TestLargeTermsHaveACertificate(t *testing.T) {
+	const premises = `notin valid("s"), localtime("c", T), (T * 5000) % 7 != 3;`
+	p := parse(t, strings.Replace(lease, `notin valid("s");`, premises, 1))
+	proof := byLemmas(t, p, nil)
+	if proof.Verdict != Proved {
+		t.Fatalf("got %s (%s), want a proof", proof.Verdict, proof.NoLemmas)
 	}
+	c, err := ParseCertificate(proof.Certificate(p).Bytes())
+	must(t, err)
+	must(t, c.Check(t.Context(), p))
 }
 
 // The client's lease outlasts the server's only if its clock is ahead at first, and falls back later.

@@ -186,9 +186,6 @@ func withdrawal(ctx context.Context, c validate.Claim, work meter.Work) error {
 // validate rejects a certificate that has passed its check, if a run contradicts it. built is the system of a proof
 // on the circuit.
 func (c *Certificate) validate(ctx context.Context, checked proofcheck.Checked, built *system) error {
-	if checked.Program == nil {
-		return nil
-	}
 	var b basis
 	if checked.Abstract != nil {
 		b = abstractBasis(checked.WithFaults, checked.Abstract)

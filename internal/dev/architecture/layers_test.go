@@ -36,7 +36,7 @@ var directories = map[layer][]string{
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
 		"internal/conform", "internal/decide", "internal/doubt", "internal/explain", "internal/live", "internal/machine",
 		"internal/guided", "internal/induction", "internal/portfolio", "internal/random", "internal/rounds",
-		"internal/spec", "internal/tolerance",
+		"internal/legacy", "internal/spec", "internal/tolerance",
 		"node", "protocols", "provenance", "sim", "sweep", "verify",
 	},
 	output: {"export", "internal/front/render", "internal/live/view", "viz"},

@@ -20,7 +20,7 @@ import (
 	"molly/internal/base/shell"
 	"molly/internal/doubt"
 	"molly/internal/front/command"
-	"molly/internal/spec/edition"
+	"molly/internal/legacy"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/node/process"
@@ -88,7 +88,12 @@ func open(ctx context.Context, args []string, o *Options) (*command.Target, erro
 }
 
 func program(ctx context.Context, files []string, o *Options) (*command.Target, error) {
-	p, err := molly.Sources{Include: o.Include, Define: o.Define, Stdin: o.Stdin}.Load(ctx, files...)
+	sources := molly.Sources{Include: o.Include, Define: o.Define, Stdin: o.Stdin}
+	load := sources.Load
+	if o.edition == 1 {
+		load = sources.LoadForOldFile
+	}
+	p, err := load(ctx, files...)
 	if err != nil {
 		suggestSample(err, files[0])
 		return nil, err
@@ -136,20 +141,23 @@ func program(ctx context.Context, files []string, o *Options) (*command.Target, 
 // ghost state, and can report another violation first.
 func (o *Options) selectEdition(ctx context.Context, p *molly.Program) error {
 	switch {
-	case !edition.Named(p.Program):
+	case legacy.IsArchived(p.Program): // the program loads only with that edition
+	case !legacy.NamesRevised(p.Program):
 		o.edition = 0
-	case o.edition == 1:
-		old := edition.First(ctx, p.Program)
+		return nil
+	case o.edition != 1:
+		o.edition = legacy.CurrentEdition
+		return nil
+	default:
+		old := legacy.Archived(ctx, p.Program)
 		if old == nil {
 			return cmp.Or(context.Cause(ctx), errors.New(
 				"the trace is for the bundled spec of release 0.10.0, which lacks a constant or relation: record it again"))
 		}
-		if o.Tell != nil {
-			o.Tell(edition.Warning("trace", p.Program, old))
-		}
 		p.Program = old
-	default:
-		o.edition = edition.Current
+	}
+	if o.Tell != nil {
+		o.Tell("warning: " + legacy.ArchiveWarning("trace", p.Program))
 	}
 	return nil
 }

@@ -38,8 +38,6 @@ type Times struct {
 	Origin datalog.RelID
 	// Vague has a tuple in a round whose image the rules cannot derive.
 	Vague datalog.RelID
-	// LargeTerms means that a term with a time can reach 2⁶², which release 0.13.0 refuses.
-	LargeTerms bool
 
 	program *datalog.Program
 	clocks  []datalog.RelID

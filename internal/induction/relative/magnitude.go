@@ -55,14 +55,6 @@ func (r *rule) isSmall() (small bool) {
 	return small
 }
 
-// hasLargeTerm reports whether twice some term with a time can overflow; see [Times.LargeTerms].
-func (r *rule) hasLargeTerm() (found bool) {
-	r.eachTimeTerm(func(term datalog.Term) {
-		found = found || !linear.Fits(&r.Rule, apply(term, datalog.Add, term), r.bound)
-	})
-	return found
-}
-
 // largeSteps returns the branches in which a rule moves a time by a large step. Only a product can be one.
 func (r *rule) largeSteps() (list []branch) {
 	for i, h := range r.Head.Args {

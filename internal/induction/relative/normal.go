@@ -137,7 +137,6 @@ func (t *Times) normalize(ids []int) (list []*rule, _ error) {
 		if !r.isSmall() {
 			return nil, obstacle.OverflowingTimes.At(r.Pos)
 		}
-		t.LargeTerms = t.LargeTerms || r.hasLargeTerm()
 		list = append(list, r)
 	}
 	return list, nil

@@ -29,7 +29,6 @@ const (
 	Skew       Feature = "Skew"
 	Async      Feature = "Async"
 	Reliable   Feature = "Reliable"
-	Legacy     Feature = "Legacy"
 )
 
 // The language forms that mean more than the rules to which they are rewritten.
@@ -62,6 +61,7 @@ func settings(spec failure.Spec) (list []use) {
 	for field, value := range reflect.ValueOf(spec).Fields() {
 		switch field.Name {
 		case "EOT", "EFF", "Inputs":
+		case "Legacy": // every shortcut refuses it
 		case "NoLoss":
 			list = append(list, use{Loss, !spec.NoLoss})
 		default:

@@ -18,7 +18,6 @@ var summaries = map[string]string{
 	"ignored-directive":  "only an included file has a directive",
 	"overridden-setting": "an asynchronous network overrides a setting of the failure model",
 	"lowered-bound":      "a bound of the directive was lowered to fit a flag",
-	"edition":            "a name of the program is one that a bundled spec gained later",
 
 	string(replay.Violated):   "a saved trace violates an invariant",
 	string(replay.Gone):       "a saved trace no longer reproduces its expected violation",

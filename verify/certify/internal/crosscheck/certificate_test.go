@@ -380,19 +380,6 @@ func TestProgramMutations(t *testing.T) {
 	t.Logf("%d edits, %d of them programs", tried, parsed)
 }
 
-// The digest covers every byte, including white space and comments.
-func TestDigest(t *testing.T) {
-	const src = "bcast(\"a\", \"x\")@1;\npre(X) :- bcast(X, _);\npost(X) :- bcast(X, _);\n"
-	seen := map[string]string{}
-	for _, text := range []string{src, src + "\n", src + "// \n", strings.ReplaceAll(src, "\n", "\r\n"), "\uFEFF" + src} {
-		digest := certify.Digest(parse(t, text))
-		if other, twice := seen[digest]; twice {
-			t.Errorf("%q and %q have the same digest", other, text)
-		}
-		seen[digest] = text
-	}
-}
-
 // The seal detects any edit of the header. A resealed edit is also rejected, unless the engine
 // confirms the new claim.
 func TestHeaderMutations(t *testing.T) {

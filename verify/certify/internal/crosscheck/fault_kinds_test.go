@@ -128,22 +128,17 @@ func TestLinkAndNodeSetsAreCanonical(t *testing.T) {
 	}
 }
 
-// A certificate must use the oldest format version that can express it.
+// A new certificate has the current version, and a later one is refused.
 func TestVersions(t *testing.T) {
-	p := load(t, "delivery/ack")
-	for version, spec := range map[string]failure.Spec{
-		"1": {EOT: 5, EFF: 3, Crashes: 1}, "2": {EOT: 5, EFF: 3, Crashes: 1, Delay: 1},
-	} {
-		s := newSample(t, "delivery/ack", p, verify.Options{Spec: spec, Nodes: []string{"a", "b", "c"}})
-		s.certificate.Program = certify.Digest(p)
-		file := string(s.certificate.Bytes())
-		first := "molly certificate " + version + "\n"
-		if !strings.HasPrefix(file, first) {
-			t.Errorf("%v is written as %.20q", spec, file)
-		}
-		other := "molly certificate " + map[string]string{"1": "2", "2": "1"}[version] + "\n"
-		if s.check([]byte(other+strings.TrimPrefix(file, first))) == "" {
-			t.Errorf("%v is read as the other version", spec)
+	o := verify.Options{Spec: failure.Spec{EOT: 5, EFF: 3, Crashes: 1}, Nodes: []string{"a", "b", "c"}}
+	file := string(newSample(t, "delivery/ack", load(t, "delivery/ack"), o).certificate.Bytes())
+	rest, isCurrent := strings.CutPrefix(file, "molly certificate 7\n")
+	if !isCurrent {
+		t.Fatalf("the file begins with %.20q", file)
+	}
+	for _, version := range []string{"8", "0", "07", "+7", "-1", ""} {
+		if _, err := certify.Parse([]byte("molly certificate " + version + "\n" + rest)); err == nil {
+			t.Errorf("the version %q is accepted", version)
 		}
 	}
 }

@@ -83,7 +83,7 @@ func FuzzFile(f *testing.F) {
 			t.Errorf("it is printed as\n%s", c.Bytes())
 		}
 		for _, s := range fuzzSamples() {
-			if c.Spec.EOT > 30 || len(c.Nodes) > 8 || certify.Digest(s.program) != c.Program {
+			if c.Spec.EOT > 30 || len(c.Nodes) > 8 || certify.Identity(s.program) != c.Program {
 				continue
 			}
 			err := within(t, func(ctx context.Context) error { return certify.Check(ctx, s.program, c, nil) })
@@ -122,7 +122,7 @@ func FuzzFields(f *testing.F) {
 		s := list[int(which)%len(list)]
 		c := &certify.Certificate{
 			Question: certify.Question{
-				Program: certify.Digest(s.program), Nodes: split(nodes, "\n"), Outcomes: outcomes,
+				Program: certify.Identity(s.program), Nodes: split(nodes, "\n"), Outcomes: outcomes,
 				Spec: failure.Spec{EOT: int(eot), EFF: int(eff), Crashes: int(crashes)},
 			},
 			Invariant: invariant, Verdict: verdict, Vacuous: vacuous, Faults: split(faults, "\n"), Violated: split(violated, "\n"),
@@ -240,7 +240,7 @@ func FuzzQuestion(f *testing.F) {
 		if found.HasErrors() {
 			return
 		}
-		q := &certify.Question{Program: certify.Digest(p), Nodes: []string{"a", "b", "c"}, Outcomes: certify.AllOutcomes}
+		q := &certify.Question{Program: certify.Identity(p), Nodes: []string{"a", "b", "c"}, Outcomes: certify.AllOutcomes}
 		q.Spec = failure.Spec{EOT: 1 + int(eot)%6, EFF: int(eff) % 7, Crashes: int(crashes) % 4}
 		err := within(t, func(ctx context.Context) error {
 			plain, err := certify.Ask(ctx, p.Datalog(), q)

@@ -106,11 +106,6 @@ func TestConstants(t *testing.T) {
 		{"", "1", false}, {"1", "", false}, {"1", "2", false}, {"", "2", false},
 	} {
 		s := newSample(t, fmt.Sprintf("K is %q", x.made), load(x.made), o)
-		legacy := *s.certificate
-		legacy.Program = certify.Digest(s.program)
-		if version := string(legacy.Bytes())[:20]; (version == "molly certificate 2\n") != (x.made != "") {
-			t.Errorf("K is %q: %s", x.made, version)
-		}
 		s.program = load(x.checked)
 		if why := s.check(s.certificate.Bytes()); (why == "") != x.valid {
 			t.Errorf("made with %q, checked with %q: %s", x.made, x.checked, why)

@@ -30,7 +30,7 @@ func TestTooLarge(t *testing.T) {
 		if found.HasErrors() {
 			t.Fatal(found)
 		}
-		q := &certify.Question{Program: certify.Digest(p), Nodes: []string{"a", "b"}, Outcomes: certify.AllOutcomes}
+		q := &certify.Question{Program: certify.Identity(p), Nodes: []string{"a", "b"}, Outcomes: certify.AllOutcomes}
 		q.Spec.EOT, q.Spec.EFF = 3, 3
 		_, err := certify.Ask(context.Background(), p.Datalog(), q)
 		var large *certify.SizeError

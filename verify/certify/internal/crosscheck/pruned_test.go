@@ -1,7 +1,6 @@
 package crosscheck_test
 
 import (
-	"bytes"
 	"errors"
 	"math/rand/v2"
 	"slices"
@@ -75,11 +74,11 @@ const oneCount = `
 	both(N, K - J) :- got(N, J), got(N, K), J < K;
 	never(N) :- both(N, _), notin crash(N, "a", 1);`
 
-func TestVersion4RejectsEdits(t *testing.T) {
+func TestPrunedCertificateRejectsEdits(t *testing.T) {
 	s := newSample(t, "one count", parse(t, oneCount),
 		verify.Options{Spec: failure.Spec{EOT: 18, EFF: 18, Crashes: 1}, Nodes: []string{"a", "b"}})
 	good := s.certificate
-	if !bytes.HasPrefix(good.Bytes(), []byte("molly certificate 4\n")) || len(good.Impossible) < 2 {
+	if len(good.Impossible) < 2 {
 		t.Fatalf("got %.300s", good.Bytes())
 	}
 	var lrat strings.Builder

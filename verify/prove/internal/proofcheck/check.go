@@ -23,30 +23,25 @@ type Hints struct {
 	Enumerate func(ctx context.Context, bad circuit.Lit) (sequential.States, error)
 }
 
-// Checked describes an accepted proof, so that the caller can state its limits and test it on concrete runs.
+// Checked describes an accepted proof, so that the caller can test it on concrete runs.
 type Checked struct {
-	// Scope lists the earlier meanings on which the proof depends. It is set for a rejected proof too.
-	Scope certify.Scope
-	// Program is the subject of the proof. It is nil if that is an earlier release's rewriting of the faults.
+	// Program is the subject of the proof.
 	Program *datalog.Program
 	// Abstract is the system of a proof by lemmas, and WithFaults the program that it abstracts.
 	Abstract   *sentset.System
 	WithFaults *datalog.Program
 }
 
-// Check returns no error exactly if the evidence proves the claim about p. A wrong proof gives a
+// Check returns no error exactly if the evidence proves the claim about a program. A wrong proof gives a
 // *certify.InvalidError. Any other error is a limit, such as an *obstacle.Obstacle or the context's.
-func (c *Proof) Check(ctx context.Context, p *dedalus.Program, hints Hints) (Checked, error) {
-	return c.checkIssued(ctx, p, hints)
-}
-
-// check is Check for one meaning of a program.
-func (c *Proof) check(ctx context.Context, source *dedalus.Program, hints Hints) (Checked, error) {
+func (c *Proof) Check(ctx context.Context, source *dedalus.Program, hints Hints) (Checked, error) {
 	if err := c.CheckClaim(source); err != nil {
 		return Checked{}, invalid("%v", err)
 	}
 	p := source.Datalog()
 	switch {
+	case c.Inboxes != (p.Queues != nil):
+		return Checked{}, invalid("the field inboxes does not match the program's queues")
 	case c.Abstraction != nil:
 		return c.checkLemmas(ctx, p)
 	case c.Interleaved:

@@ -11,7 +11,7 @@
 //   - For lemmas (lemmas.go, abstraction.go), package sentset builds an abstract system that contains every run.
 //     Package check confirms the lemmas, and for progress the argument of package limit.
 //
-// The exceptions for certificates of earlier releases are in legacy.go.
+// The check knows only today's meaning of a program. Package legacy has those of earlier releases.
 //
 // The searches contribute only [Hints]. After a successful check, package prove also tests the proof on concrete
 // runs. That test can only reject a proof, so it is not part of this package.

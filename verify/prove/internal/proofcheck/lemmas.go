@@ -35,7 +35,7 @@ func (c *Proof) checkLemmas(ctx context.Context, p *datalog.Program) (Checked, e
 // checkLemmaFields rejects each claim that the check would not confirm.
 func (c *Proof) checkLemmaFields(p *datalog.Program) error {
 	rest := c.Invariant
-	rest.State, rest.Clauses, rest.Abstraction = nil, nil, nil
+	rest.State, rest.Clauses, rest.Abstraction, rest.Labels = nil, nil, nil, nil
 	switch {
 	case c.Abstraction.Progress == nil && (!OnlySafety(p) || c.Recovery != 0):
 		return invalid("without the field progress, lemmas prove only never invariants")
@@ -49,8 +49,6 @@ func (c *Proof) checkLemmaFields(p *datalog.Program) error {
 		return invalid("an abstraction without a timing has no floors")
 	case len(c.State) > 0 || !reflect.ValueOf(rest).IsZero():
 		return invalid("a proof by lemmas has only clauses and an abstraction")
-	case c.Inboxes != (p.Queues != nil):
-		return invalid("the field inboxes does not match the program's queues")
 	case c.Abstraction.ConsumesMessages && !c.Abstraction.CountsRestarts:
 		return invalid("an abstraction that consumes messages also counts restarts")
 	case c.Abstraction.ConsumesQueued && !c.Abstraction.ConsumesMessages:

@@ -20,8 +20,6 @@ func (c *Proof) checkInterleaved(ctx context.Context, p *datalog.Program) error 
 		return invalid("interleaved steps prove a recovery time only for pre, post and transient relations")
 	case c.Capacity != 0:
 		return invalid("interleaved steps prove no capacity")
-	case c.Inboxes != (p.Queues != nil):
-		return invalid("the field inboxes does not match the program's queues")
 	}
 	m, err := translate.New(p, c.translation())
 	if err != nil {

@@ -28,12 +28,12 @@ import (
 // Ranking describes how a proof renumbers the values of a counter that grows forever.
 type Ranking struct {
 	// Counter is one of its columns, such as "term/2". The others follow from the rules.
-	Counter string
+	Counter string `json:"counter"`
 	// Gap is the difference between neighboring values that stands for all larger ones too.
-	Gap int64
+	Gap int64 `json:"gap"`
 	// Dead has the columns whose tuples are dropped once their node has only larger values in Marks.
-	Dead  []string
-	Marks []string
+	Dead  []string `json:"dead,omitempty"`
+	Marks []string `json:"marks,omitempty"`
 }
 
 // Ranks is a [Ranking] with the analysis of its counter.
