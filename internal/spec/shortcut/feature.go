@@ -29,6 +29,7 @@ const (
 	Skew       Feature = "Skew"
 	Async      Feature = "Async"
 	Reliable   Feature = "Reliable"
+	Legacy     Feature = "Legacy"
 )
 
 // The language forms that mean more than the rules to which they are rewritten.
@@ -61,7 +62,6 @@ func settings(spec failure.Spec) (list []use) {
 	for field, value := range reflect.ValueOf(spec).Fields() {
 		switch field.Name {
 		case "EOT", "EFF", "Inputs":
-		case "Legacy": // every shortcut refuses it
 		case "NoLoss":
 			list = append(list, use{Loss, !spec.NoLoss})
 		default:

@@ -27,13 +27,14 @@ func (s *Shortcut) Supports(p *datalog.Program, spec failure.Spec) error {
 		}
 		return obstacle.UnsupportedForm.Named(string(form))
 	}
-	if spec.Legacy {
+	switch setting, found := s.unhandled(settings(spec)); {
+	case !found:
+		return nil
+	case setting == Legacy:
 		return obstacle.LegacyFaults.New()
-	}
-	if setting, found := s.unhandled(settings(spec)); found {
+	default:
 		return obstacle.UnsupportedFault.Named(strings.ToLower(string(setting)))
 	}
-	return nil
 }
 
 func (s *Shortcut) unhandled(uses []use) (_ Feature, found bool) {
@@ -61,7 +62,7 @@ var Steps = declare("steps", Shortcut{
 		Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles,
 	},
-	refuses: []Feature{Parts, AsyncAggregates},
+	refuses: []Feature{Legacy, Parts, AsyncAggregates},
 })
 
 // RecoveryTime is the recovery time from the states of [Steps], and its checker. Each message of a
@@ -73,14 +74,14 @@ var RecoveryTime = declare("recovery time", Shortcut{
 		Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles,
 	},
-	refuses: []Feature{Loss, Delay, Twice, Crashes, Restarts, Parts, AsyncAggregates},
+	refuses: []Feature{Loss, Delay, Twice, Crashes, Restarts, Legacy, Parts, AsyncAggregates},
 })
 
 // Circuit is the transition system of a round, on which IC3, the enumeration of states and their
 // checkers work.
 var Circuit = declare("circuit", Shortcut{
 	handles: []Feature{
-		Async, Reliable, Loss, Delay, Twice, FIFO, Crashes, Restarts, Pauses, Skew,
+		Async, Reliable, Loss, Delay, Twice, FIFO, Crashes, Restarts, Pauses, Skew, Legacy,
 		MaxFaults, Lossy, Crashable, CrashUntil, Pausable,
 		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles, AsyncAggregates,
@@ -96,7 +97,7 @@ var Ranks = declare("ranks", Shortcut{
 		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles, AsyncAggregates,
 	},
-	refuses: []Feature{Async, Reliable},
+	refuses: []Feature{Async, Reliable, Legacy},
 })
 
 // Symmetry is the detection of symmetric nodes. A symmetry preserves the three settings that name
@@ -104,7 +105,7 @@ var Ranks = declare("ranks", Shortcut{
 var Symmetry = declare("symmetry", Shortcut{
 	handles: []Feature{
 		Lossy, Crashable, Pausable,
-		Async, Reliable, Loss, Delay, Twice, FIFO, Crashes, Restarts, Pauses, Skew,
+		Async, Reliable, Loss, Delay, Twice, FIFO, Crashes, Restarts, Pauses, Skew, Legacy,
 		MaxFaults, CrashUntil,
 		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles, AsyncAggregates,
@@ -119,7 +120,7 @@ var GuidedRuns = declare("guided runs", Shortcut{
 		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles,
 	},
-	refuses: []Feature{AsyncAggregates},
+	refuses: []Feature{Legacy, AsyncAggregates},
 })
 
 // SentMessages is the abstract system of a proof by lemmas, and its checker. It can deliver any sent
@@ -131,7 +132,7 @@ var SentMessages = declare("sent messages", Shortcut{
 		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles,
 	},
-	refuses: []Feature{AsyncAggregates},
+	refuses: []Feature{Legacy, AsyncAggregates},
 })
 
 // ConsumedMessages is the variant of [SentMessages] that delivers each message at most once, within
@@ -143,7 +144,7 @@ var ConsumedMessages = declare("consumed messages", Shortcut{
 		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles,
 	},
-	refuses: []Feature{Async, Reliable, Twice, Pauses, AsyncAggregates},
+	refuses: []Feature{Async, Reliable, Twice, Pauses, Legacy, AsyncAggregates},
 })
 
 // CountedMessages is the variant of [SentMessages] that delivers each copy of a message at most once,
@@ -155,7 +156,7 @@ var CountedMessages = declare("counted messages", Shortcut{
 		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles,
 	},
-	refuses: []Feature{Twice, AsyncAggregates},
+	refuses: []Feature{Twice, Legacy, AsyncAggregates},
 })
 
 // Limit is the proof of progress on the system of [SentMessages], and its checker. After the last fault,
@@ -167,5 +168,5 @@ var Limit = declare("limit", Shortcut{
 		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
 		Clocks, Past, FailureOracles,
 	},
-	refuses: []Feature{AsyncAggregates},
+	refuses: []Feature{Legacy, AsyncAggregates},
 })
