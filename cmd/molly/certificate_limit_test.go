@@ -34,12 +34,17 @@ func TestALimitDoesNotInvalidateAnOldCertificate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	stored, err := readStored(base + "-prove.cert")
+	if err != nil {
+		t.Fatal(err)
+	}
 	for name, check := range map[string]func(context.Context) error{
 		"bounded": func(ctx context.Context) error {
-			return new(certificateCheck).check(ctx, program, bounded, nil)
+			_, err := new(certificateCheck).check(ctx, program, bounded, nil)
+			return err
 		},
 		"unbounded": func(ctx context.Context) error {
-			_, err := new(certificateCheck).checkUnbounded(ctx, program, base+"-prove.cert")
+			_, err := new(certificateCheck).checkProof(ctx, program, stored.proof)
 			return err
 		},
 	} {

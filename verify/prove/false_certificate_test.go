@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/legacy"
 	"molly/internal/portfolio"
 	"molly/verify/certify"
 )
@@ -88,7 +89,9 @@ func checkClaimedProof(t *testing.T, q falseProperty, version int, violated bool
 	} else if version == 7 {
 		r.Recovery = 9
 	}
-	file := r.Certificate(p).Bytes()
+	claimed := r.Certificate(p)
+	claimed.OldVersion = version
+	file := claimed.Bytes()
 	wantVersion(t, file, version)
 	c, err := ParseCertificate(file)
 	must(t, err)
@@ -133,8 +136,9 @@ func checkClaimedVerdict(t *testing.T, q falseProperty, version int, violated bo
 		t.Skip("version 1 cannot express never")
 	}
 	c.Vacuous = !violated && !hasNever
+	c.OldVersion = version
 	if version <= 2 {
-		c.Program = certify.Identity(p)
+		c.Program = legacy.Digests(p)[0]
 	}
 	if verdict == certify.Certified {
 		plain, err := certify.Ask(t.Context(), p.Datalog(), &c.Question)
@@ -150,11 +154,12 @@ func checkClaimedVerdict(t *testing.T, q falseProperty, version int, violated bo
 	wantVersion(t, c.Bytes(), version)
 	c, err := certify.Parse(c.Bytes())
 	must(t, err)
-	return certify.Check(t.Context(), p, c, nil)
+	_, err = legacy.CheckCertificate(t.Context(), p, c, nil)
+	return err
 }
 
 func TestFalseBoundedCertificates(t *testing.T) {
-	for version := 1; version <= 6; version++ {
+	for version := 1; version <= 7; version++ {
 		for _, q := range falseProperties {
 			t.Run(fmt.Sprint(version, " ", q.name), func(t *testing.T) {
 				err := checkClaimedVerdict(t, q, version, true, certify.Certified)

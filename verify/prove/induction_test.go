@@ -67,7 +67,7 @@ func TestTheCheckOfLemmasRejectsDamage(t *testing.T) {
 		return c
 	}
 	must(t, stored().Check(t.Context(), p))
-	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 8\n", " 4\n", 1))); err == nil {
+	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 13\n", " 4\n", 1))); err == nil {
 		t.Error("version 4 has the field abstraction")
 	}
 	for reason, damage := range map[string]func(*Certificate){
