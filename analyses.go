@@ -65,7 +65,6 @@ func (q *Question) verdict(ctx context.Context, o Search) (*Verdict, error) {
 
 // decide searches under the bounds of q, and keeps the evaluation for explanations.
 func (q *Question) decide(ctx context.Context, o Search) (*Verdict, error) {
-	q.effort = o.Effort
 	// Random runs stand in for a listing that fails, unless they have nothing to add to the Choice.
 	if q.Choice != nil || !q.Datalog().Unlisted() {
 		if _, err := q.searchAll(ctx); err != nil {
@@ -77,8 +76,8 @@ func (q *Question) decide(ctx context.Context, o Search) (*Verdict, error) {
 	o.Outcomes, o.Solver, o.MaxFacts = problem.Outcomes, problem.Solver, problem.MaxFacts
 	o.Properties = true
 	o.Prover = problem.Prover
-	problem.Options = o
-	return decide.Search(ctx, decide.Observed(problem, q.observer))
+	problem.Options, problem.Effort, problem.Observer = o, q.effort, q.observer
+	return decide.Search(ctx, problem)
 }
 
 // Run executes one scenario and checks the invariant. It fails with a *verify.ProgramError, an
@@ -324,7 +323,7 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 	if v, err := q.failedSearch(ctx); v != nil {
 		return &coverage.Result{Verdict: v, Complete: err == nil}, err
 	}
-	if decide.IsLarge(ctx, q.Choice) {
+	if q.Choice.IsLarge(ctx) {
 		o.Large = q.chosenVerdict()
 	}
 	r, err := coverage.Analyze(ctx, q.Program.Program, q.options(), o)
@@ -337,7 +336,7 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 // Repair searches for small edits of the protocol after which it is certified. It changes no file.
 // The errors are those of [Question.Verify]. If a limit ends the search, the result is partial.
 func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result, error) {
-	if decide.IsLarge(ctx, q.Choice) {
+	if q.Choice.IsLarge(ctx) {
 		v := q.chosenVerdict()
 		q.check(ctx, v, Search{})
 		fails := v.Kind == verify.Counterexample

@@ -21,8 +21,8 @@ type (
 	// prefers small bounds for a pass; Fix, a program for [Question.Against]; Seed, which selects
 	// the guided runs; and Progress, a callback.
 	ChooseOptions = decide.Options
-	// Choice is the result of a search without bounds. It has the Verdict under the chosen bounds and,
-	// for a pass, a Proof for all bounds or the reason NoProof. A proof without a recovery time is in Eventual.
+	// Choice is the result of a search without bounds. It has the Verdict under the chosen bounds, and the
+	// Theorems about runs of any length. Its method WholeProof returns the proof of the whole spec, or nil.
 	Choice = decide.Answer
 	// BoundsError wraps an error, such as an overflow, with the Spec under which it occurs.
 	BoundsError = decide.Error
@@ -39,7 +39,7 @@ func (p *Program) Choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 	if err != nil {
 		return nil, err
 	}
-	q.Elapsed, q.observer = time.Since(start), decide.ObserverOf(how)
+	q.Elapsed, q.effort, q.observer = time.Since(start), how.Effort, how.Observer
 	return q, nil
 }
 
@@ -55,7 +55,7 @@ func (p *Program) choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 	if err != nil {
 		return nil, err
 	}
-	q, err := p.chosen(problem, o, decide.RunBounds(choice), known(choice.Bound))
+	q, err := p.chosen(problem, o, choice.RunBounds(), known(choice.Bound))
 	if err != nil {
 		return nil, err
 	}
@@ -139,7 +139,9 @@ func (p *Program) underGivenBounds(ctx context.Context, o Options, how ChooseOpt
 	problem.Seed, problem.Effort = how.Seed, how.Effort
 	var listed *Choice
 	q, err = q.under(q.Spec, func(*datalog.Program, dedalus.Setting) (_ *datalog.Program, err error) {
-		if listed, err = decide.List(ctx, decide.Observed(problem, decide.ObserverOf(how))); err != nil {
+		observed := problem
+		observed.Observer = how.Observer
+		if listed, err = decide.List(ctx, observed); err != nil {
 			return nil, err
 		}
 		return listed.Bound, nil
@@ -190,7 +192,7 @@ func (q *Question) chosenVerdict() *Verdict { return new(*q.Choice.Verdict) }
 
 // boundsMatter reports whether the user has set the bounds, or a pass depends on them.
 func (q *Question) boundsMatter() bool {
-	return !q.Chosen || (q.Choice != nil && decide.ProofOf(q.Choice) == nil && q.Choice.Verdict.Kind == verify.Certified)
+	return !q.Chosen || (q.Choice != nil && q.Choice.WholeProof() == nil && q.Choice.Verdict.Kind == verify.Certified)
 }
 
 // Source returns the program without the rules and inputs that the failure model adds.

@@ -22,7 +22,7 @@ import (
 // if that encoding disagrees with the search, or the context's error.
 func (q *Question) Certify(ctx context.Context, v *Verdict) (*certify.Certificate, error) {
 	if v.Kind == verify.Certified && !v.HasBounds() && q.Choice != nil {
-		return nil, errors.New("the verdict has no bounds: use the certificate of Choice.Eventual")
+		return nil, errors.New("the verdict has no bounds: use the certificate of Choice.WholeProof")
 	}
 	w, err := q.search(ctx)
 	if v.Kind == verify.Certified {

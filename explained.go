@@ -41,7 +41,7 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 		return why, nil
 	}
 	// The summary keeps this context for its outline, so only the limit or the parent may end it.
-	limited, _ := meter.WithLimit(ctx, decide.CauseWork(q.searchEffort()))
+	limited, _ := meter.WithLimit(ctx, decide.CauseWork(q.effort))
 	// Relations that only the invariant reads are derived before EOT only by q.Run, so prefer its
 	// result. It can fail on a size limit that the search stayed within.
 	run := why.Run
@@ -56,17 +56,9 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	return why, err
 }
 
-// searchEffort returns the effort of the search that has found q's counterexample.
-func (q *Question) searchEffort() int {
-	if q.Choice != nil {
-		return q.Choice.Effort
-	}
-	return q.effort
-}
-
 // limitingWaits gives the tests of a stuck run their share of the search's effort.
 func (q *Question) limitingWaits(ctx context.Context) context.Context {
-	return waits.WithWork(ctx, decide.WaitsWork(q.searchEffort()))
+	return waits.WithWork(ctx, decide.WaitsWork(q.effort))
 }
 
 // label gives the outline of a summary, which may be nil, the labels that the spec stores.

@@ -99,7 +99,7 @@ type Question struct {
 	singleRun bool            // the given bounds are for one run, not for a search
 
 	given  *decide.Problem // see allRuns
-	effort int             // of the last search under the given bounds
+	effort int             // from [ChooseOptions]
 	// Lazily created evaluators of Program. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.
 	searched, shown *verify.World

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 
-	"molly/internal/decide"
 	"molly/internal/tolerance"
 	"molly/verify"
 )
@@ -40,7 +39,7 @@ const (
 // can be chosen. If the context ends, it returns the table so far with the context's error.
 func (p *Program) Tolerance(ctx context.Context, o Options, how ToleranceOptions) (*Tolerance, error) {
 	q, err := p.Choose(ctx, o, tolerance.Choosing(how))
-	if err == nil && q.Choice.NoBounds() != nil && !decide.SkippedDeepening(q.Choice) {
+	if err == nil && q.Choice.NoBounds() != nil && !q.Choice.SkippedDeepening() {
 		err = cmp.Or(context.Cause(ctx), q.Choice.NoBounds())
 	}
 	if err != nil {
@@ -55,7 +54,7 @@ func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolera
 	if q.Choice != nil && q.Choice.Settled {
 		o.Spec.CrashUntil = 0 // the table leaves time to react itself, and its proofs cover later crashes
 	}
-	if decide.SkippedDeepening(q.Choice) || (q.Choice != nil && q.Choice.Verdict.UnderItsBounds().Grade().Passes()) {
+	if q.Choice.SkippedDeepening() || (q.Choice != nil && q.Choice.Verdict.UnderItsBounds().Grade().Passes()) {
 		pass := *q.Choice
 		pass.Verdict = q.chosenVerdict()
 		how = tolerance.After(pass, how)

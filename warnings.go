@@ -24,7 +24,7 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 // check adds the doubts and the further warnings to a verdict.
 func (q *Question) check(ctx context.Context, v *Verdict, o Search) {
 	runs := q.allRuns()
-	runs.Strategy, runs.Effort = o.Strategy, o.Effort
+	runs.Strategy, runs.Effort = o.Strategy, q.effort
 	doubt.Check(ctx, q.Source().Program, runs, q.Choice, v)
 }
 

@@ -100,7 +100,7 @@ func (q *request) progress(token json.RawMessage, title string) (end func()) {
 // Only people read the results of the language server, so a proof does not wait long for its recovery time.
 var (
 	forVerdict = molly.ChooseOptions{Recovery: decide.BriefRecovery}
-	forRuns    = decide.Prompt(forVerdict)
+	forRuns    = molly.ChooseOptions{Recovery: decide.BriefRecovery, Prompt: true}
 )
 
 // question returns the verification problem that a document's directive defines.

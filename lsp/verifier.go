@@ -16,7 +16,6 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/base/memlimit"
 	"molly/internal/base/numeral"
-	"molly/internal/decide"
 	"molly/internal/front/verification"
 	"molly/internal/spec/claim"
 	"molly/verify"
@@ -87,7 +86,9 @@ func (v *verifier) verifyDirective(ctx context.Context, key, path string, p *mol
 		timer := time.AfterFunc(previewDelay-time.Since(start), func() { v.show(key, result) })
 		defer timer.Stop()
 	}
-	q, err := p.Choose(ctx, options, decide.WithAnyWitnesses(forVerdict))
+	how := forVerdict
+	how.AnyWitnesses = true
+	q, err := p.Choose(ctx, options, how)
 	if err != nil {
 		return "", err
 	}
@@ -96,8 +97,8 @@ func (v *verifier) verifyDirective(ctx context.Context, key, path string, p *mol
 		return "", err
 	}
 	history.End(ctx, q, verdict)
-	if decide.ProofOf(q.Choice) != nil && verdict.Grade() == verify.GradePass {
-		return "✓ " + decide.ClaimOf(q.Choice).Short(), nil
+	if q.Choice.WholeProof() != nil && verdict.Grade() == verify.GradePass {
+		return "✓ " + q.Choice.Claim().Short(), nil
 	}
 	return titleOf(verdict), nil
 }

@@ -111,7 +111,7 @@ func (a searchInput) question(
 	return a.resolve(ctx, func(p *molly.Program, o molly.Options) (*molly.Question, error) {
 		q, err := p.Choose(ctx, o, how)
 		if err == nil && how.Modest {
-			err = decide.Uncertified(q.Choice)
+			err = q.Choice.Uncertified()
 		}
 		return q, err
 	})

@@ -43,7 +43,6 @@ func verifyTool(ctx context.Context, tell *progress, in verifyInput) (answer, er
 	search := verification.Default()
 	search.All = in.All
 	search.Progress = tell.event
-	search.Effort = in.Effort
 	r := verification.Run(ctx, q, warnings, search)
 	if r.Verdict == nil {
 		return answer{}, withDiagnostics(q, warnings, r.Err)

@@ -97,9 +97,6 @@ type Options struct {
 	MaxExecutions int
 	MaxFacts      int // as in eval.Options
 
-	// Effort limits the searches of molly.Question.Verify for doubts to a fifth of that many CPU seconds; the
-	// default is 20. It also limits the guided runs that join a slow search.
-	Effort int
 	// Prover is required by IC3. Without it, Auto races only the other strategies.
 	Prover Prover
 

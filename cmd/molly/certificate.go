@@ -9,7 +9,6 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
-	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/terminal"
 	"molly/verify"
@@ -55,8 +54,8 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 	if c.withhold(e, r.Grade() == verify.GradeInconclusive) {
 		return nil
 	}
-	if decide.ProofOf(r.Choice) != nil {
-		c.save(decide.ProofOf(r.Choice).Certificate(e.Source().Program).Bytes())
+	if r.Choice.WholeProof() != nil {
+		c.save(r.Choice.WholeProof().Certificate(e.Source().Program).Bytes())
 		return nil
 	}
 	p := terminal.NewProgress(e.Stderr, 0)

@@ -18,13 +18,12 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
+	"molly/internal/decide"
 	"molly/internal/front/bysize"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
-	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
-	"molly/internal/spec/claim"
 	"molly/internal/spec/edition"
 	"molly/verify"
 	"molly/verify/certify"
@@ -130,12 +129,13 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 		t.Complain(edition.Warning("certificate", program.Program, old))
 		program.Program = old
 	}
-	if unbounded != nil && scope.Omitted(program.Datalog(), unbounded) != nil {
+	if unbounded != nil && unbounded.Omitted(program.Datalog()) != nil {
 		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
 	}
 	if unbounded != nil {
-		return t.accept(k, k.outdated("prove", false), wire.ValidProof(program.Datalog(), unbounded), func() error {
-			return text.CheckedProof(&t.Out, t.style, program.Name(), program.Datalog(), unbounded)
+		theorem := decide.OfCertificate(t.Context(), program.Datalog(), unbounded)
+		return t.accept(k, k.outdated("prove", false), wire.ValidProof(program.Datalog(), unbounded, theorem), func() error {
+			return text.CheckedProof(&t.Out, t.style, program.Name(), program.Datalog(), unbounded, theorem)
 		})
 	}
 	if k.scope.LegacyQueues {
@@ -242,7 +242,7 @@ func (k *certificateCheck) checkProof(ctx context.Context, program *molly.Progra
 func checkSelected(ctx context.Context, program *molly.Program, c *prove.Certificate) (certify.Scope, error) {
 	limits, err := c.CheckScope(ctx, program.Program)
 	p := program.Datalog()
-	differs := scope.Omitted(p, c) != nil || len(p.Claims()) > 0
+	differs := c.Omitted(p) != nil || len(p.Claims()) > 0
 	if differs && isError[*certify.InvalidError](err) {
 		if selected, unknown := program.Select(c.Properties...); unknown == nil {
 			return c.CheckScope(ctx, selected.Program)
@@ -253,7 +253,7 @@ func checkSelected(ctx context.Context, program *molly.Program, c *prove.Certifi
 
 // checkRequest checks that a valid certificate proves the whole program under the requested model.
 func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate, given dedalus.Settings) error {
-	if omitted := scope.Omitted(p, c); omitted != nil {
+	if omitted := c.Omitted(p); omitted != nil {
 		return &certify.InvalidError{Text: fmt.Sprintf(
 			"the certificate omits the invariant %q; reissue it for all invariants", omitted[0])}
 	}
@@ -263,7 +263,7 @@ func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate
 		return err // a misspelled node or role does not make the certificate invalid
 	}
 	if c.Abstraction != nil {
-		extent := claim.ExtentOf(p, &prove.Result{Options: c.Options(), Invariant: &c.Invariant})
+		extent := (&prove.Result{Options: c.Options(), Invariant: &c.Invariant}).Extent(p)
 		if extent.Covers(p, asked) { // the nodes and the caps remain to be compared
 			widened.Spec, widened.Settle = asked, extent.Settle
 		}

@@ -10,8 +10,8 @@ import (
 	"molly"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/decide"
 	"molly/internal/front/bysize"
-	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
 	"molly/internal/spec/claim"
 	"molly/internal/spec/roles"
@@ -29,6 +29,8 @@ func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *mol
 	}
 	out := wire.CheckSizes{Schema: wire.Schema, Valid: true, Role: all.Role}
 	sizes, programs := roles.Sizes{Role: all.Role}, []*molly.Program{}
+	var theorems []*decide.Theorem
+	var claims []*claim.Claim
 	line := terminal.NewProgress(t.Stderr, 0)
 	defer line.End()
 	for i, proof := range all.Proofs {
@@ -50,24 +52,22 @@ func (t *tool) checkSizes(ctx context.Context, k *certificateCheck, program *mol
 			return t.reject(k, "its proofs differ in their invariants or in the meaning of the spec")
 		}
 		sizes.Counts, programs = append(sizes.Counts, size), append(programs, resized)
-		out.Sizes = append(out.Sizes, wire.CheckedSize{Size: size, Proof: wire.ValidProof(resized.Datalog(), proof)})
+		theorem := decide.OfCertificate(ctx, resized.Datalog(), proof)
+		theorems, claims = append(theorems, theorem), append(claims, theorem.Claim)
+		out.Sizes = append(out.Sizes, wire.CheckedSize{Size: size, Proof: wire.ValidProof(resized.Datalog(), proof, theorem)})
 	}
 	line.End()
-	if scope.Omitted(program.Datalog(), all.Proofs[0]) != nil {
+	if all.Proofs[0].Omitted(program.Datalog()) != nil {
 		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
 	}
 	if k.sources.json {
 		return wire.Encode(&t.Out, out)
 	}
-	var claims []*claim.Claim
-	for i, proof := range all.Proofs {
-		claims = append(claims, scope.ClaimOf(scope.Certified(programs[i].Datalog(), proof), proof))
-	}
 	sentence := bysize.WithConditions("the certificate has a proof for "+sizes.Describe(), claims)
 	fmt.Fprintf(&t.Out, "%s: %s\n", t.style.Paint(text.Good, "valid"), sentence)
 	for i, proof := range all.Proofs {
 		fmt.Fprintf(&t.Out, "\nWith %s:\n", roles.Sizes{Role: all.Role, Counts: sizes.Counts[i : i+1]}.Describe())
-		err = cmp.Or(err, text.CheckedProof(&t.Out, t.style, program.Name(), programs[i].Datalog(), proof))
+		err = cmp.Or(err, text.CheckedProof(&t.Out, t.style, program.Name(), programs[i].Datalog(), proof, theorems[i]))
 	}
 	return err
 }

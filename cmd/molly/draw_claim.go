@@ -34,7 +34,7 @@ func (f *drawFlags) forClaim(t *tool, p *molly.Program, o molly.Options) (*molly
 		if q, err = forWitnesses(t, p, o); err != nil {
 			return nil, err
 		}
-		f.sampled = decide.WitnessOf(q.Choice, claim)
+		f.sampled = q.Choice.WitnessOf(claim)
 	}
 	if f.sampled == nil {
 		return q, nil
@@ -46,5 +46,5 @@ func (f *drawFlags) forClaim(t *tool, p *molly.Program, o molly.Options) (*molly
 // decidesClaim reports whether an exact search has reached the only claim, or has refuted it.
 func decidesClaim(c *molly.Choice) bool {
 	reached := c.NoBounds() == nil && len(c.Verdict.PropertiesWith(verify.StatusReached)) > 0
-	return reached || decide.ProofOf(c) != nil
+	return reached || c.WholeProof() != nil
 }

@@ -60,9 +60,8 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		return err
 	}
 	ctx := c.Context()
-	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: recoveryFor(c)}
-	f.choose = f.against.loadAndVerify(f.sources, decide.Prompt(how))
-	f.options.Effort = f.effort
+	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: recoveryFor(c), Prompt: true}
+	f.choose = f.against.loadAndVerify(f.sources, how)
 	e, err := f.begin(t, c, files) // also validates --limit
 	if err != nil {
 		return err

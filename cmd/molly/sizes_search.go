@@ -37,9 +37,9 @@ func (f verifyFlags) searchSize(
 	ctx context.Context, t *tool, c *cobra.Command, p bysize.Problem, smaller *prove.Result,
 ) (*sized, error) {
 	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed}
-	how = decide.WithSmaller(how, smaller)
+	how.Smaller = smaller
 	if !f.showsWitnesses(p.Program, t.Output.Format) {
-		how = decide.WithAnyWitnesses(how)
+		how.AnyWitnesses = true
 	}
 	e, err := t.newSession(p.Program, p.Options, byVerifyingWithin(ctx, how))
 	if err != nil {
@@ -68,7 +68,7 @@ func (f verifyFlags) searchSize(
 		result.Weak = true
 	case grade == verify.GradePass:
 		result.Verdict, result.Claim = bysize.Certified, decide.ClaimOfSearch(e.Choice, e.Datalog(), r.verdict, e.Outcomes)
-		result.Proof = decide.ProofOf(e.Choice)
+		result.Proof = e.Choice.WholeProof()
 		if result.Proof != nil {
 			result.Verdict = bysize.Proved
 		}

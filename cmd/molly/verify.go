@@ -94,9 +94,10 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		if f.preview != nil {
 			f.preview(ctx, p, o)
 		}
-		how := decide.WithObserver(how, f.observer(t, p))
+		how := how
+		how.Observer = f.observer(t, p)
 		if !f.showsWitnesses(p, t.Output.Format) {
-			how = decide.WithAnyWitnesses(how)
+			how.AnyWitnesses = true
 		}
 		return f.against.loadAndVerify(f.sources, how)(t, p, o)
 	}
@@ -209,7 +210,6 @@ func (f *verifyFlags) newReport(e *session, format cli.Format) *report {
 		r.list = &listing{report: r, json: f.sources.json}
 		r.options.Progress = r.list.onEvent
 	}
-	r.options.Effort = f.effort
 	return r
 }
 

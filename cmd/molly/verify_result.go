@@ -8,7 +8,6 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/worktrace"
-	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/render/searches"
 	"molly/internal/front/render/summary"
@@ -99,7 +98,7 @@ func (r *report) document(ctx context.Context) (*wire.Verify, error) {
 	if further := r.further(ctx); further != nil {
 		out.Further = verification.Reach(r.Subject(), further.Answer)
 		if further.Grown == nil && further.Err == nil {
-			out.Further.Claim = verification.Claim(r.Subject(), decide.ClaimOf(further.Answer))
+			out.Further.Claim = verification.Claim(r.Subject(), further.Answer.Claim())
 		}
 		out.Further.Command = further.Command(r.Subject())
 	}

@@ -11,7 +11,6 @@ import (
 
 	"molly"
 	"molly/export/text"
-	"molly/internal/decide"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
@@ -114,8 +113,8 @@ func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []
 	now := text.Standing{Problem: end.Text}
 	if flags.found != nil {
 		now.Verdict = flags.found.standing()
-		if decide.ProofOf(flags.found.Choice) != nil {
-			now.Proof = decide.ClaimOf(flags.found.Choice).Short()
+		if flags.found.Choice.WholeProof() != nil {
+			now.Proof = flags.found.Choice.Claim().Short()
 		}
 		if err := t.Flush(); err != nil {
 			return err
@@ -147,7 +146,7 @@ func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []
 // they only admit its witnesses.
 func (r *report) standing() *verify.Verdict {
 	v := *r.verdict
-	if decide.ProofOf(r.Choice) != nil && v.Grade() == verify.GradePass {
+	if r.Choice.WholeProof() != nil && v.Grade() == verify.GradePass {
 		v.Spec.EOT, v.Spec.EFF = 0, 0
 	}
 	return &v

@@ -11,7 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/internal/spec/roles"
 	"molly/verify"
 	"molly/verify/certify"
@@ -109,7 +109,7 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 			"does not record whether runs with faults are too\n", p.Paint(Doubt, "note:"))
 	}
 	if c.Verdict != certify.Counterexample && source != nil {
-		p.certifiedScope(scope.Limits(source, c.Spec, c.Nodes))
+		p.certifiedScope(summary.LimitsOf(source, c.Spec, c.Nodes))
 	}
 	if clauses.Name != "" {
 		p.printf("Clauses in %s, %s.\n", clauses.Name, numeral.Count(clauses.Bytes, "byte"))
@@ -121,11 +121,11 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 }
 
 // certifiedScope prints the scope of a certificate among its other fields.
-func (p *printer) certifiedScope(s scope.Scope) {
-	rows := s.Rows(scope.Model, scope.Faults, scope.Inputs, scope.Assumption, scope.Exclusion)
-	for _, row := range append(rows, s.Rows(scope.Note, scope.Details)...) {
+func (p *printer) certifiedScope(s summary.Scope) {
+	rows := s.Rows(summary.ModelRow, summary.FaultsRow, summary.InputsRow, summary.AssumedRow, summary.ExcludedRow)
+	for _, row := range append(rows, s.Rows(summary.NoteRow, summary.DetailsRow)...) {
 		field := strings.ToLower(string(row.Topic)) + ": "
-		if row.Topic == scope.Details {
+		if row.Topic == summary.DetailsRow {
 			field = ""
 		}
 		for _, statement := range row.Statements {

@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -41,7 +41,7 @@ func (f *Further) Command(s Subject) string {
 }
 
 // Proves reports whether the search, which may be nil, has proved the invariants for longer runs.
-func (f *Further) Proves() bool { return f != nil && f.Err == nil && decide.ProofOf(f.Answer) != nil }
+func (f *Further) Proves() bool { return f != nil && f.Err == nil && f.Answer.WholeProof() != nil }
 
 // Fails reports whether the search, which may be nil, has found a counterexample or an error.
 func (f *Further) Fails() bool {
@@ -58,8 +58,8 @@ func (f *Further) Place() string {
 
 // theorem states that proof.
 func (f *Further) theorem() string {
-	text := decide.ClaimOf(f.Answer).Sentence("a further search proves that it")
-	if decide.ProofOf(f.Answer).Grounds().Vacuous {
+	text := f.Answer.Claim().Sentence("a further search proves that it")
+	if f.Answer.WholeProof().Grounds().Vacuous {
 		text += ", but an invariant is always vacuous"
 	}
 	return text
@@ -67,7 +67,7 @@ func (f *Further) theorem() string {
 
 // withoutPass states the use of that proof if the given bounds are no pass.
 func (f *Further) withoutPass() string {
-	if decide.ProofOf(f.Answer).Grounds().Vacuous {
+	if f.Answer.WholeProof().Grounds().Vacuous {
 		return "an invariant is vacuous in longer runs too"
 	}
 	return "a further search finds no violation in longer runs either"
@@ -77,7 +77,7 @@ func (f *Further) withoutPass() string {
 func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	p := &printer{Style: style, w: w}
 	beyond := f.Place()
-	notes := []scope.Statement{{Command: f.Command(s)}}
+	notes := []summary.Statement{{Command: f.Command(s)}}
 	switch note := &notes[0]; {
 	case f.Err != nil:
 		note.Text = fmt.Sprintf("a search %s fails: %v", beyond, f.Err)
@@ -85,8 +85,8 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 		note.Text = fmt.Sprintf("%s exists %s:", p.Paint(Bad, "a counterexample"), beyond)
 		if f.Grown != nil {
 			notes = append(notes,
-				scope.Statement{Text: "This matters only if that role can have more nodes; a single coordinator or store cannot."},
-				scope.Statement{Text: "The new node has only the facts that are stated for its role or for *."})
+				summary.Statement{Text: "This matters only if that role can have more nodes; a single coordinator or store cannot."},
+				summary.Statement{Text: "The new node has only the facts that are stated for its role or for *."})
 		}
 	case f.Proves():
 		note.Text = f.theorem()

@@ -6,14 +6,13 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/front/render/scope"
 	"molly/internal/front/render/summary"
 	"molly/internal/spec/claim"
 	"molly/verify"
 )
 
 // topicWidth is the indent of the statements of a row.
-const topicWidth = len(scope.Exclusion + "  ")
+const topicWidth = len(summary.ExcludedRow + "  ")
 
 // summarized returns the subject of a summary.
 func (s Subject) summarized() summary.Subject {
@@ -70,7 +69,7 @@ func (p *printer) summary(sum *summary.Summary, verbose bool) {
 }
 
 // rows prints a paragraph of rows, unless there are none.
-func (p *printer) rows(rows []scope.Row) {
+func (p *printer) rows(rows []summary.Row) {
 	if rows != nil {
 		p.printf("\n")
 	}
@@ -90,8 +89,8 @@ func (p *printer) rows(rows []scope.Row) {
 }
 
 // note prints a row that follows a summary.
-func (p *printer) note(statements ...scope.Statement) {
-	p.rows([]scope.Row{{Topic: scope.Note, Statements: statements}})
+func (p *printer) note(statements ...summary.Statement) {
+	p.rows([]summary.Row{{Topic: summary.NoteRow, Statements: statements}})
 }
 
 // properties prints the table of results. A name that leaves too little room gets a line of its own.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/internal/spec/counter"
 	"molly/sweep"
 )
@@ -40,7 +40,7 @@ func SweepConditions(w io.Writer, style Style, s Subject, r *sweep.Result) error
 	return p.err
 }
 
-func sweepConditions(s Subject, r *sweep.Result) []scope.Row {
+func sweepConditions(s Subject, r *sweep.Result) []summary.Row {
 	if !s.isChecked() {
 		return nil
 	}
@@ -63,7 +63,7 @@ func sweepConditions(s Subject, r *sweep.Result) []scope.Row {
 // namedPass has the conditions of a certified cell.
 type namedPass struct {
 	name string
-	scope.Scope
+	summary.Scope
 }
 
 func passOf(name string, s Subject, v sweep.Swept, c sweep.Cell) namedPass {
@@ -71,22 +71,22 @@ func passOf(name string, s Subject, v sweep.Swept, c sweep.Cell) namedPass {
 	if program == nil {
 		program = s.Program
 	}
-	pass := namedPass{name, scope.Limits(program, c.Spec, s.Nodes)}
+	pass := namedPass{name, summary.LimitsOf(program, c.Spec, s.Nodes)}
 	if limits := counter.Limits(program); limits != nil {
-		pass.Add(scope.Model, "limited to %s", strings.Join(limits, ", "))
+		pass.Add(summary.ModelRow, "limited to %s", strings.Join(limits, ", "))
 	}
 	if program.JudgesPersistence() {
-		pass.Add(scope.Note, "%s", scope.DefaultApplies)
+		pass.Add(summary.NoteRow, "%s", summary.DefaultApplies)
 	}
 	return pass
 }
 
 // mergeConditions states each condition once. It names the passes of a condition, unless it applies to
 // all of some number of results.
-func mergeConditions(passes []namedPass, results int) (rows []scope.Row) {
-	for _, topic := range []scope.Topic{scope.Model, scope.Inputs, scope.Assumption, scope.Exclusion, scope.Note} {
-		var statements []scope.Statement
-		names := map[scope.Statement][]string{}
+func mergeConditions(passes []namedPass, results int) (rows []summary.Row) {
+	for _, topic := range []summary.Topic{summary.ModelRow, summary.InputsRow, summary.AssumedRow, summary.ExcludedRow, summary.NoteRow} {
+		var statements []summary.Statement
+		names := map[summary.Statement][]string{}
 		for _, pass := range passes {
 			for _, row := range pass.Rows(topic) {
 				for _, statement := range row.Statements {
@@ -103,14 +103,14 @@ func mergeConditions(passes []namedPass, results int) (rows []scope.Row) {
 			}
 		}
 		if statements != nil {
-			rows = append(rows, scope.Row{Topic: topic, Statements: statements})
+			rows = append(rows, summary.Row{Topic: topic, Statements: statements})
 		}
 	}
 	return rows
 }
 
 // asSentences returns a paragraph for each statement.
-func asSentences(rows []scope.Row) (paragraphs []string) {
+func asSentences(rows []summary.Row) (paragraphs []string) {
 	for _, row := range rows {
 		for _, statement := range row.Statements {
 			paragraphs = append(paragraphs, sentence(string(row.Topic)+": "+statement.Text))

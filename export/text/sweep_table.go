@@ -10,7 +10,7 @@ import (
 
 	"molly/internal/base/latex"
 	"molly/internal/base/numeral"
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/sweep"
 )
 
@@ -65,7 +65,7 @@ func SweepTableLaTeX(w io.Writer, specs []SweptSpec, o sweep.Options) error {
 // sweepTable is the content of a table of specs in any format.
 type sweepTable struct {
 	cells      [][]string // the first row is the header
-	conditions []scope.Row
+	conditions []summary.Row
 	legend     []string
 }
 
@@ -73,7 +73,7 @@ func newSweepTable(specs []SweptSpec, o sweep.Options) sweepTable {
 	t := sweepTable{cells: [][]string{{"Spec", "Nodes", "Result", "Bounds", "Scenarios"}}}
 	var results resultSet
 	var passes []namedPass
-	var notes scope.Scope
+	var notes summary.Scope
 	crashes := crashRange(o)
 	for _, spec := range specs {
 		s, path := spec.Subject, spec.Result.Worst()
@@ -97,10 +97,10 @@ func newSweepTable(specs []SweptSpec, o sweep.Options) sweepTable {
 		t.cells = append(t.cells, []string{name, strconv.Itoa(len(s.Nodes)), result, bounds, scenarios})
 		results.add(path, s.isChecked())
 		for _, note := range rowNotes(path, o.MaxEOT) {
-			notes.Add(scope.Note, "%s: %s", name, note)
+			notes.Add(summary.NoteRow, "%s: %s", name, note)
 		}
 	}
-	t.conditions = append(mergeConditions(passes, len(specs)), notes.Rows(scope.Note)...)
+	t.conditions = append(mergeConditions(passes, len(specs)), notes.Rows(summary.NoteRow)...)
 	t.legend = append(results.legend(o.MaxEOT),
 		"Each spec was swept with EOT up to "+strconv.Itoa(o.MaxEOT)+" and "+crashes+
 			". The bounds are the first broken ones, or else the last certified ones. Scenarios counts the "+

@@ -11,7 +11,6 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 	"molly/internal/front/render/summary"
 	"molly/verify"
 )
@@ -39,14 +38,14 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 	}
 	sum := summary.OfVerdict(s.summarized(), r.Verdict, r.Choice, r.Err)
 	if r.Choice == nil {
-		sum.Add(scope.Details, "%s", effort(r))
+		sum.Add(summary.DetailsRow, "%s", effort(r))
 	} else {
-		sum.Add(scope.Details, "The search took %.3f s.", r.Elapsed.Seconds())
+		sum.Add(summary.DetailsRow, "The search took %.3f s.", r.Elapsed.Seconds())
 	}
 	if r.Further.Proves() && r.Grade().Passes() {
 		sum.ProveLongerRuns(r.Further.theorem())
 	} else if r.Further.Proves() {
-		sum.Add(scope.Note, "%s", r.Further.withoutPass())
+		sum.Add(summary.NoteRow, "%s", r.Further.withoutPass())
 	}
 	p.firstLine(s, sum)
 	if split, ok := w.(*summary.Split); ok {
@@ -71,7 +70,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	(&printer{Style: p.Style, w: &table}).violatedInvariants(s, r)
 	room := verdictLines - frameLines - strings.Count(table.String(), "\n")
 	if s.Program.JudgesPersistence() {
-		p.printf("%s\n", scope.DefaultApplies)
+		p.printf("%s\n", summary.DefaultApplies)
 		room--
 	}
 	if split, ok := p.w.(*summary.Split); ok {

@@ -2,7 +2,7 @@ package wire
 
 import (
 	"molly/failure"
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/internal/spec/counter"
 	"molly/sweep"
 )
@@ -91,7 +91,7 @@ func NewSweep(files, nodes []string, o sweep.Options, r *sweep.Result) Sweep {
 		for _, c := range s.Passes() {
 			pass := SweepPass{Bounds: c.Spec.Bounds()}
 			if s.Program != nil {
-				limits := scope.Limits(s.Program, c.Spec, nodes)
+				limits := summary.LimitsOf(s.Program, c.Spec, nodes)
 				pass.Assumed, pass.Cutoffs, pass.NotCovered = limits.Assumed, limits.Cutoffs, limits.NotCovered
 				j.CounterLimits = counter.Limits(s.Program)
 			}

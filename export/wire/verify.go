@@ -5,7 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/provenance"
 	"molly/verify"
 )
@@ -176,7 +176,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 		out.Combinations = digits(v.Combinations)
 	}
 	if v.Kind == verify.Certified {
-		limits := scope.Limits(p, v.Spec, v.Nodes)
+		limits := summary.LimitsOf(p, v.Spec, v.Nodes)
 		out.NotCovered = limits.NotCovered
 		out.Cutoffs = limits.Cutoffs
 		out.Assumed = limits.Assumed

@@ -223,7 +223,7 @@ func TestAProofAttemptReportsAnOverflowUnderAGivenBound(t *testing.T) {
 		never("free") :- price(_, P), P <= 0;`
 	for directive, want := range map[string]string{"eff=0": "error", "eot=20": "error", "eot=5": "nothing"} {
 		s := schedulerOf(t, directive, rules)
-		s.prover.run(t.Context())
+		s.prover.run(t.Context(), s.attempts[wholeProof])
 		if got := summary(s.known); got != want {
 			t.Errorf("%s: got %s, want %s", directive, got, want)
 		}

@@ -31,13 +31,16 @@ type Problem struct {
 	verify.Options
 	OpenEOT, OpenEFF bool
 
-	// Source, if set, has Program. It lets a proof lower the constants; see [Scope].
+	// Source, if set, has Program. It lets a proof lower the constants; see [Theorem.Smaller].
 	Source *dedalus.Program
+
+	// Effort and Observer are the options of [Search] and [List] with those names.
+	Effort   int
+	Observer Observer
 
 	listing   *listing // see [Given]
 	listOnly  bool     // see [List]
 	fallsBack bool     // see [Verify]
-	observer  Observer // see [Observed]
 	// onlyViolations skips vacuity and claims.
 	onlyViolations bool
 	beyondGiven    bool // the user has given the bounds of Spec; see [Further]
@@ -86,35 +89,41 @@ type Options struct {
 	// Progress, if set, receives a description of the current step.
 	Progress func(string)
 
-	anyWitnesses  bool          // see [WithAnyWitnesses]
-	plan          plan          // replaces the default; see [Options.searches]
-	prompt        bool          // see [Prompt]
-	effortIfLarge int           // see [SamplingIfLarge]
-	observer      Observer      // see [WithObserver]
-	smaller       *prove.Result // see [WithSmaller]
+	// Observer, if set, receives each state of the search. Nested searches do not report to it.
+	Observer Observer
+	// Prompt implies Modest, for a caller that can do without certified bounds if there is a proof. The search for
+	// them then gets a small part of the effort.
+	Prompt bool
+	// AnyWitnesses suits a caller that does not show the witnesses of a proof, which then need not be minimized.
+	AnyWitnesses bool
+	// NoDeepening leaves only the proofs and the sampled runs.
+	NoDeepening bool
+	// EffortIfLarge, if set, replaces these options by [OnlyRuns] with that effort if the spec is large.
+	EffortIfLarge int
+	// Smaller, if set, is a proof of the same spec in which one role has fewer nodes.
+	Smaller *prove.Result
+
+	plan plan // replaces the default; see [Options.searches]
 }
 
 // Answer is the result for a problem.
 type Answer struct {
-	// Verdict has the chosen bounds. If it comes from Proof, its properties are those for all bounds.
+	// Verdict has the chosen bounds. If it comes from a proof, its properties are those for all bounds.
 	Verdict *verify.Verdict
 	// Bound is the program with the inputs of Verdict.Spec. It can be [datalog.Program.Unlisted].
 	Bound *datalog.Program
-	// Proof is set if the invariant holds for all bounds. For another pass, NoProof is why it is not.
-	Proof   *prove.Result
+	// Theorems has what is proved for runs of any length, with at most one theorem for each goal.
+	Theorems []*Theorem
+	// NoProof is why a pass has no theorem about the whole spec.
 	NoProof string
-	// Eventual is set instead of Proof if the spec is proved to recover, but the recovery time is unknown. That
-	// implies no result for any bounds, so EOT and EFF of Verdict are 0 unless a bounded search has certified them.
-	Eventual *prove.Result
+	// RecoveryUnfinished means that the proof lacks its recovery time only because the effort has ended that search.
+	RecoveryUnfinished bool
 	// NoSteps is why the search of interleaved steps has no proof; see [prove.Result].
 	NoSteps string
 	Cap     string // a relation whose growing integers prevent the proof
 	// SuggestedCap is a value for the flag --cap, if Cap is set.
 	SuggestedCap string
-	// Safe names the never invariants that are proved for all bounds, if the other invariants are not.
-	Safe []string
-	// Capped is instead their proof under caps, or nil; see also [Coverage.Scope].
-	Capped *prove.Result
+	Growing      []string // see [prove.Result]
 	// OutOfReach lists the rules that cannot fire under the largest certified bounds, although neither a constant
 	// nor the failure model disables them. Those that a random run has fired come first. After a proof, it has
 	// the result of [DeadRules].
@@ -122,7 +131,7 @@ type Answer struct {
 	// SuggestedEffort is a larger effort, or 0 if none could improve the answer.
 	SuggestedEffort int
 	// Vacuity explains the vacuous never invariants of a proof.
-	Vacuity []string
+	Vacuity []Vacuity
 	// Beyond is a counterexample that a given bound excludes, or nil.
 	Beyond *prove.Witness
 	// Unresolved is a violation that a limit has kept from being followed beyond the time Lasts, or nil.
@@ -147,38 +156,24 @@ type Answer struct {
 	Effort  int
 	Elapsed time.Duration
 
-	vacuityAt []datalog.Position // see [VacuityPosition]
-
 	spent       meter.Work // by Decide
 	graded      evidence
-	recoveryCut bool // the effort has ended the search of a proof for its recovery time
 	coverage    Coverage
 	onlySampled bool               // see SkippedDeepening
 	obstacles   obstacle.Set       // to a proof; NoProof and NoSteps word two of them
 	stop        *obstacle.Obstacle // the one that the reason of an unknown verdict words, or nil
-	growing     []string
-	fragile     *prove.Witness // see Fragile
-	runs        failure.Spec   // see RunBounds
+	fragile     *prove.Witness     // see Fragile
+	runs        failure.Spec       // see RunBounds
 }
 
-// ProofOf returns the proof of an answer, with or without a recovery time. Both may be nil.
-func ProofOf(a *Answer) *prove.Result {
-	if a == nil {
-		return nil
-	}
-	return cmp.Or(a.Proof, a.Eventual)
+// Vacuity is the reason why a never invariant is vacuous.
+type Vacuity struct {
+	Text string
+	Pos  datalog.Position // of the rule or premise that it blames
 }
-
-// ByLemmas reports whether a result, which may be nil, is a proof by lemmas.
-func ByLemmas(r *prove.Result) bool {
-	return r != nil && r.Invariant != nil && r.Invariant.Abstraction != nil
-}
-
-// Growing returns [prove.Result.Growing] for an answer without a proof.
-func Growing(a *Answer) []string { return a.growing }
 
 // Fragile returns a violation under more faults, or nil if the answer is nil or a counterexample.
-func Fragile(a *Answer) *prove.Witness {
+func (a *Answer) Fragile() *prove.Witness {
 	if a == nil || a.Verdict == nil || a.Verdict.Kind == verify.Counterexample {
 		return nil
 	}
@@ -186,7 +181,7 @@ func Fragile(a *Answer) *prove.Witness {
 }
 
 // RunBounds returns the bounds of the verdict or, if it has none, bounds that admit its witnesses.
-func RunBounds(a *Answer) failure.Spec { return cmp.Or(a.runs, a.Verdict.Spec) }
+func (a *Answer) RunBounds() failure.Spec { return cmp.Or(a.runs, a.Verdict.Spec) }
 
 // NoBounds returns an error if the bounds of the verdict are arbitrary, so that a search under them could
 // mislead. It returns nil for a nil Answer.
@@ -199,7 +194,7 @@ func (a *Answer) NoBounds() error {
 
 // Uncertified is like [Answer.NoBounds], but also rejects the bounds of a proof without a recovery time,
 // unless they are certified. They suit single runs, but a search under them could end before recovery.
-func Uncertified(a *Answer) error {
+func (a *Answer) Uncertified() error {
 	if a != nil && !a.Verdict.HasBounds() {
 		return errors.New("no bounds could be chosen: the spec is proved, but its recovery time is unknown; set EOT and EFF")
 	}

@@ -19,7 +19,7 @@ const (
 	runsPart     = 4  // see [scheduler.isFresh]; also the work by which the turns exceed the effort
 	slowPart     = 10 // an exact search is slow after this; most models of BenchmarkModels need less
 	gracePart    = 32 // making a known counterexample minimal; the solver fails on consensus/vr's
-	briefPart    = 16 // a search that only adds to a proof; see [BriefRecovery] and [Prompt]
+	briefPart    = 16 // a search that only adds to a proof; see [BriefRecovery] and [Options.Prompt]
 	followPart   = 10 // following a stuck run much further, or testing its waits
 	overtimePart = 10 // see [scheduler.overtime]
 	partialPart  = 8  // a clearer counterexample, a scope without never, or the coverage of a pass
@@ -68,18 +68,17 @@ func workOf(effort int) meter.Work {
 	return meter.Work(min(cmp.Or(effort, DefaultEffort), MaxEffort)) * meter.Second
 }
 
-// WarningsWork returns the work for the warnings about an answer or, if that is nil, about another pass with some
-// effort.
-func WarningsWork(a *Answer, effort int) meter.Work {
-	if a == nil {
-		return workOf(effort) / warningsPart
-	}
+// WarningsWork returns the work for the warnings about a pass with some effort.
+func WarningsWork(effort int) meter.Work { return workOf(effort) / warningsPart }
+
+// WarningsWork is like the function of that name, but stays within the work that the searches have left.
+func (a *Answer) WarningsWork() meter.Work {
 	b := budget{effort: workOf(a.Effort), spent: a.spent}
-	return min(b.effort/warningsPart, b.left())
+	return min(WarningsWork(a.Effort), b.left())
 }
 
 // OneMoreNodeWork returns the work for the search with one more node that follows a pass.
-func OneMoreNodeWork(a *Answer) meter.Work { return workOf(a.Effort) / sparePart }
+func (a *Answer) OneMoreNodeWork() meter.Work { return workOf(a.Effort) / sparePart }
 
 // WaitsWork returns the work for testing the waits of a counterexample that a search with some effort has found.
 func WaitsWork(effort int) meter.Work { return workOf(effort) / followPart }

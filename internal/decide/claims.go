@@ -23,7 +23,7 @@ type Witness struct {
 }
 
 // WitnessOf returns the random run that reaches a claim of an answer. Both may be nil.
-func WitnessOf(a *Answer, claim string) *Witness { return witnessIn(CoverageOf(a).Witnesses, claim) }
+func (a *Answer) WitnessOf(claim string) *Witness { return witnessIn(a.Coverage().Witnesses, claim) }
 
 func witnessIn(list []Witness, claim string) *Witness {
 	if i := slices.IndexFunc(list, func(w Witness) bool { return w.Claim == claim }); i >= 0 {

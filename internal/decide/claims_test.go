@@ -114,7 +114,7 @@ func TestWitnessesBeyondTheBounds(t *testing.T) {
 		if got := answer.Verdict.Inconclusive(); got != want {
 			t.Errorf("%s: inconclusive because %q, want %q", claims, got, want)
 		}
-		witnesses := decide.CoverageOf(answer).Witnesses
+		witnesses := answer.Coverage().Witnesses
 		if len(witnesses) != 1 || len(witnesses[0].Scenario) != 1 || firstReached(t, p, witnesses[0]) != 21 {
 			t.Fatalf("%s: got the witnesses %v", claims, witnesses)
 		}
@@ -165,7 +165,7 @@ func TestClaimsHaveWitnessesWithoutCertifiedBounds(t *testing.T) {
 	if err != nil || answer.Verdict.Kind != verify.Unknown {
 		t.Fatalf("Decide = %+v, %v; want an unknown verdict", answer, err)
 	}
-	w := decide.WitnessOf(answer, "served")
+	w := answer.WitnessOf("served")
 	if w == nil || firstReached(t, p, *w) != w.Time {
 		t.Errorf("WitnessOf = %+v; want a run that reaches the claim at its time", w)
 	}

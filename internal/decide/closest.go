@@ -9,7 +9,7 @@ import (
 )
 
 // noteUnfinished records the scope that a search attempts next, or nil if it has none.
-func (f *findings) noteUnfinished(scope *Scope, ofProgress bool) {
+func (f *findings) noteUnfinished(scope *Theorem, ofProgress bool) {
 	if ofProgress {
 		f.nextRecoveryScope = scope
 	} else {
@@ -18,7 +18,7 @@ func (f *findings) noteUnfinished(scope *Scope, ofProgress bool) {
 }
 
 // closest returns the unfinished proof that is most likely to succeed if it gets all the work, or nil.
-func (s *scheduler) closest(ctx context.Context) *Scope {
+func (s *scheduler) closest(ctx context.Context) *Theorem {
 	known, whole := s.known, s.attempts[wholeProof]
 	next := known.nextScope
 	if known.safe != nil || next == nil {
@@ -49,8 +49,9 @@ func (s *scheduler) closest(ctx context.Context) *Scope {
 	if s.prover.prospect < least {
 		return next
 	}
-	asWritten := &Scope{Proof: &prove.Result{Options: known.attempt.Options}}
+	asWritten := &Theorem{Proof: &prove.Result{Options: known.attempt.Options}}
 	if s.problem.mixed() && known.safe == nil {
+		asWritten.Goal = Safety
 		asWritten.Properties, asWritten.Proof.Options.Settle = NeverNames(s.problem.Program), false
 	}
 	return asWritten

@@ -28,38 +28,20 @@ type Coverage struct {
 	// OnlyInProgress lists the rules of [Answer.OutOfReach] that a proof or a finished search of the
 	// never invariants covers, or may cover.
 	OnlyInProgress []*datalog.Rule
-	// Guards make the whole spec that of Scope, which is proved.
-	Guards []Guard
 	// Witnesses reach claims that the certified bounds do not.
 	Witnesses []Witness
-	// Scope is the largest in which safety is proved, or nil.
-	Scope *Scope
-	// Recovery is the largest scope in which progress is proved, or nil. It has at most caps, which end at EFF
-	// if its proof has a recovery time.
-	Recovery *Scope
-	// Closest is the unfinished proof that is most likely to succeed with more work, or nil. Its result has only
-	// options. Without constants, roles and caps, it is a proof of the spec as written.
-	Closest *Scope
+	// Closest is the unfinished proof that is most likely to succeed with more work, or nil.
+	Closest *Theorem
 	// Outgrown means that a prover has given up on values that keep growing.
 	Outgrown bool
 }
 
-// CoverageOf returns the zero Coverage for a proof, a counterexample or a nil answer.
-func CoverageOf(a *Answer) Coverage {
+// Coverage returns the zero Coverage for a proof, a counterexample or a nil answer.
+func (a *Answer) Coverage() Coverage {
 	if a == nil {
 		return Coverage{}
 	}
 	return a.coverage
-}
-
-// ScopeOf returns the scope in which a property is proved, or nil.
-func (c Coverage) ScopeOf(name string) *Scope {
-	for _, s := range []*Scope{c.Scope, c.Recovery} {
-		if s != nil && slices.Contains(s.Properties, name) {
-			return s
-		}
-	}
-	return nil
 }
 
 // Strength is the kind of evidence for one invariant.
@@ -100,14 +82,10 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 			return c.known.samples.fired[r.Pos] == 0
 		}))
 	}
-	if scope := c.known.scope; scope != nil && c.known.safe == nil {
-		c.coverage.Scope, c.coverage.Guards = scope, scope.guards
-		if scope.Constants == nil && scope.Roles == nil {
-			c.Capped = scope.Proof
-		}
+	if closest := c.turns.closest(ctx); closest != nil {
+		c.coverage.Closest = c.problem.asked.state(closest)
 	}
-	c.coverage.Recovery = c.known.recoveryScope
-	c.coverage.Closest, c.coverage.Outgrown = c.turns.closest(ctx), c.turns.attempts[wholeProof].Outgrown
+	c.coverage.Outgrown = c.turns.attempts[wholeProof].Outgrown
 	c.coverage.SafetyFurther = bounded && c.checksSafetyFurther()
 	if bounded && err == nil {
 		c.status.announce("checking the rules")
@@ -132,7 +110,7 @@ func (c *conclusion) results(bounded bool) (list []Result) {
 			}
 		}
 		switch {
-		case slices.Contains(c.known.safe, q.Name):
+		case c.known.safe.Covers(q.Name):
 			r.Strength = Proved
 		case c.known.violations != nil && q.Kind != datalog.NeverProperty, c.known.refuted && q.Kind != datalog.NeverProperty:
 			r = Result{Name: q.Name, Strength: Undecided}

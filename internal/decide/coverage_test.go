@@ -50,7 +50,7 @@ func TestLawResultsHold(t *testing.T) {
 			if err != nil { // the overflow
 				break
 			}
-			for _, r := range decide.CoverageOf(answer).Results {
+			for _, r := range answer.Coverage().Results {
 				key := fmt.Sprint(r.Name, r.Bounds, r.Strength)
 				if r.Bounds.EOT == 0 || checked[key] {
 					continue
@@ -113,7 +113,7 @@ func TestEachInvariantHasItsResult(t *testing.T) {
 		t.Fatal(err)
 	}
 	var got []string
-	for _, r := range decide.CoverageOf(answer).Results {
+	for _, r := range answer.Coverage().Results {
 		got = append(got, r.Name+" "+string(r.Strength))
 	}
 	want := []string{"too large certified", "late sampled", "flagged vacuous", "echo sampled"}
@@ -130,7 +130,7 @@ func TestUnfinishedSearchForRulesIsReported(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if decide.CoverageOf(answer).Unfinished == nil {
+	if answer.Coverage().Unfinished == nil {
 		t.Error("the coverage does not record that the search for rules that cannot fire is unfinished")
 	}
 }

@@ -33,7 +33,7 @@ func TestAProofNamesItsDeadRules(t *testing.T) {
 		t.Fatal(err)
 	}
 	a, err := Decide(t.Context(), *p, Options{})
-	if err != nil || a.Proof == nil {
+	if err != nil || a.Whole() == nil {
 		t.Fatalf("there is no proof: %v", err)
 	}
 	var lines []int

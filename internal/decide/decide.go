@@ -14,12 +14,13 @@ import (
 // Decide finds a counterexample, proves that there is none, or certifies the given bounds or the
 // largest ones that it can. If the context ends, it returns the best answer so far.
 func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
-	if p.observer != nil { // the copies of the problem belong to other searches
-		o.observer, p.observer = p.observer, nil
+	p.Observer = nil // the copies of the problem belong to other searches
+	if o.EffortIfLarge > 0 && p.isLarge(ctx) {
+		runs := OnlyRuns(o.EffortIfLarge)
+		runs.Observer = o.Observer
+		o = runs
 	}
-	if o.effortIfLarge > 0 && p.isLarge(ctx) {
-		o = WithObserver(OnlyRuns(o.effortIfLarge), o.observer)
-	}
+	o.Modest = o.Modest || o.Prompt
 	o.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
 	return decideWithin(ctx, p, o, workOf(o.Effort))
 }
@@ -49,9 +50,9 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 // decide runs the searches, and checks their findings.
 func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
 	s.known.lacksProof(obstacle.OrStated(nil, o.NoProof))
-	s.prover.recovery, s.prover.smaller = o.Recovery, o.smaller
+	s.prover.recovery, s.prover.smaller = o.Recovery, o.Smaller
 	s.problem.Seed = cmp.Or(o.Seed, s.problem.Seed)
-	s.status.send, s.status.observer = o.Progress, o.observer
+	s.status.send, s.status.observer = o.Progress, o.Observer
 	s.status.report()
 	s.deepening.setLastHorizon(o.Effort)
 	if o.Least != nil {
@@ -101,17 +102,17 @@ func (c *conclusion) answer(effort int) *Answer {
 		a.obstacles = ObstaclesOf(attempt)
 		a.obstacles.Proof = cmp.Or(known.withdrawn, known.noProof)
 		a.NoProof, a.NoSteps = obstacle.Text(a.obstacles.Proof), attempt.NoSteps
-		a.Cap, a.SuggestedCap, a.growing = attempt.Cap, attempt.SuggestedCap, attempt.Growing
+		a.Cap, a.SuggestedCap, a.Growing = attempt.Cap, attempt.SuggestedCap, attempt.Growing
 	}
 	switch {
-	case known.proof == nil:
-		a.Safe, a.Lasts = known.safe, known.lasts
-	case lacksRecovery(known.proof):
-		a.Eventual = known.proof
+	case known.proof != nil:
+		a.Theorems = []*Theorem{a.Asked.state(&Theorem{Proof: known.proof, Decided: known.proof.Properties})}
+		a.RecoveryUnfinished = lacksRecovery(known.proof) && c.turns.prover.recoveryCut
+	case c.assessed:
+		a.Theorems, a.Lasts = known.partTheorems(), known.lasts
 	default:
-		a.Proof = known.proof
+		a.Theorems, a.Lasts = withoutNil(known.safe), known.lasts
 	}
-	a.recoveryCut = known.proof != nil && c.turns.prover.recoveryCut
 	if c.starved() {
 		a.SuggestedEffort = min(5*effort, MaxEffort)
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // Largest returns the verdict under the largest certified bounds of a pass without a proof.
-func Largest(a *Answer) *verify.Verdict {
+func (a *Answer) Largest() *verify.Verdict {
 	if !a.graded.passes() { // a caller has built the answer
 		return a.Verdict
 	}

@@ -26,9 +26,8 @@ func EffectiveFor(p *datalog.Program, spec failure.Spec) failure.Spec {
 
 // ProofModel returns the failure model of the proofs in an answer, without bounds. It reports whether there is a
 // proof, and the given EFF has kept some kind of fault out of it.
-func ProofModel(a *Answer) (spec failure.Spec, narrower bool) {
-	hasProof := ProofOf(a) != nil || a.Safe != nil || a.coverage.Scope != nil || a.coverage.Recovery != nil
-	if !hasProof || a.Asked.OpenEFF || a.Asked.Program == nil {
+func (a *Answer) ProofModel() (spec failure.Spec, narrower bool) {
+	if a.Theorems == nil || a.Asked.OpenEFF || a.Asked.Program == nil {
 		return spec, false
 	}
 	spec = EffectiveFor(a.Asked.Program, a.Asked.Spec)

@@ -43,7 +43,7 @@ func AssessFirstDepth(ctx context.Context, p Problem, safetyWork meter.Work) (*A
 
 // OnlyScopes runs the proofs of scopes, and the random runs that show them which values to limit. It takes the state
 // of an attempt on the whole spec.
-func OnlyScopes(ctx context.Context, p Problem, whole portfolio.Attempt, work meter.Work) *Scope {
+func OnlyScopes(ctx context.Context, p Problem, whole portfolio.Attempt, work meter.Work) *Theorem {
 	s := newScheduler(p)
 	s.attempts[wholeProof] = &whole
 	s.race(ctx, work, plan{scopeProofs, randomRuns})

@@ -27,7 +27,7 @@ func Search(ctx context.Context, p Problem) (*verify.Verdict, error) {
 	if OnlySampled(p) {
 		return new(*p.listing.sampled.Verdict), p.listing.limit
 	}
-	answer, err := Decide(ctx, p, Options{Effort: p.Effort, Seed: p.Seed})
+	answer, err := Decide(ctx, p, Options{Effort: p.Effort, Seed: p.Seed, Observer: p.Observer})
 	if err != nil {
 		return nil, err
 	}

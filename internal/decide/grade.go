@@ -78,8 +78,8 @@ func because(format string, args ...any) reason {
 	return reason{otherShortfall, fmt.Sprintf(format, args...)}
 }
 
-// ShortfallOf returns why an answer is no pass, although it has no violation.
-func ShortfallOf(a *Answer) Shortfall {
+// Shortfall returns why an answer is no pass, although it has no violation.
+func (a *Answer) Shortfall() Shortfall {
 	b, why := grade(a.Asked, a.graded)
 	if b == noBasis && a.graded.narrowed != everything {
 		return Postponed
@@ -89,8 +89,8 @@ func ShortfallOf(a *Answer) Shortfall {
 
 // CoversFaults reports whether the bounds of a certified answer support a pass, except that they may not
 // exercise some property. The verdict's properties then show which.
-func CoversFaults(a *Answer) bool {
-	kind := ShortfallOf(a)
+func (a *Answer) CoversFaults() bool {
+	kind := a.Shortfall()
 	return kind == NoShortfall || kind == Vacuous || kind == TooShort
 }
 

@@ -18,21 +18,6 @@ import (
 // keeps the latest, in case it cannot wait for the answer.
 type Observer func(*Interim)
 
-// WithObserver returns options whose search reports to an observer. Nested searches do not.
-func WithObserver(o Options, observe Observer) Options {
-	o.observer = observe
-	return o
-}
-
-// ObserverOf returns the observer of some options, or nil.
-func ObserverOf(o Options) Observer { return o.observer }
-
-// Observed is [WithObserver] for a problem from [Given].
-func Observed(p Problem, observe Observer) Problem {
-	p.observer = observe
-	return p
-}
-
 // Interim is what a search knows at some moment. The search does not change it afterwards.
 type Interim struct {
 	// Reported is the number of counterexamples that the problem's Progress has received.
@@ -83,7 +68,7 @@ func (i *Interim) Answer(ctx context.Context, limit error) *Answer {
 		a.stop = obstacle.OfLimit(limit)
 	}
 	if v.Kind == verify.Counterexample {
-		a.NoProof, a.obstacles, a.Safe, a.coverage = "", obstacle.Set{}, nil, Coverage{}
+		a.NoProof, a.obstacles, a.Theorems, a.coverage = "", obstacle.Set{}, nil, Coverage{}
 		v.Salvaged = i.Reported == 0
 	}
 	if v.Combinations == nil {
@@ -172,7 +157,7 @@ func (s *status) interim() *Interim {
 	i := &Interim{Reported: len(s.given.confirmed), Refutation: s.refutation()}
 	a := &i.known
 	a.Asked, a.Settled = problem.asked, problem.settled
-	a.Safe, a.Simulated = known.safe, known.sampled()
+	a.Theorems, a.Simulated = known.partTheorems(), known.sampled()
 	a.Lasts, a.Repeats, a.Loops = known.lasts, known.repeats, known.loops
 	a.Bound, a.Verdict = problem.Program, problem.emptyVerdict(problem.first)
 	use := func(v *verify.Verdict) {
@@ -211,7 +196,6 @@ func (s *status) interim() *Interim {
 	}
 	if problem.open() {
 		a.coverage.Results = known.interimResults()
-		a.coverage.Scope, a.coverage.Recovery = known.scope, known.recoveryScope
 		a.obstacles.Proof = known.unfinishedProof()
 	}
 	if a.Verdict.Kind == verify.Unknown && a.Simulated.Runs > 0 {
@@ -238,7 +222,7 @@ func (f *findings) interimResults() (list []Result) {
 		if r.Exact != nil {
 			r.Exact = new(*r.Exact)
 		}
-		if slices.Contains(f.safe, q.Name) {
+		if f.safe.Covers(q.Name) {
 			r.Strength = Proved
 		} else if r.holds() {
 			r.Strength = Certified

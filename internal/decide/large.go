@@ -29,29 +29,17 @@ const SampledRounds = guidedRounds
 
 var errLarge = errors.New("the spec is too large for repeated bounded searches")
 
-// WithoutDeepening returns options that leave only the proofs and the sampled runs.
-func WithoutDeepening(o Options) Options {
-	o.plan = fullPlan.without(wholeDeepening, safetyDeepening, longRuns)
-	return o
-}
-
 // OnlyRuns returns options that leave only the sampled runs, so the answer is never a pass.
 func OnlyRuns(effort int) Options {
 	return Options{Effort: effort, NoProof: errLarge.Error(), plan: samplingPlan}
 }
 
-// SamplingIfLarge returns options that become [OnlyRuns] with some effort if the spec is large.
-func SamplingIfLarge(o Options, effort int) Options {
-	o.effortIfLarge = effort
-	return o
-}
-
 // SkippedDeepening reports whether an answer, which may be nil, has had no bounded search.
-func SkippedDeepening(a *Answer) bool { return a != nil && a.onlySampled }
+func (a *Answer) SkippedDeepening() bool { return a != nil && a.onlySampled }
 
 // IsLarge reports whether an answer, which may be nil, is that of a large spec without bounds.
-func IsLarge(ctx context.Context, a *Answer) bool {
-	return SkippedDeepening(a) || (a != nil && a.Asked.isLarge(ctx))
+func (a *Answer) IsLarge(ctx context.Context) bool {
+	return a.SkippedDeepening() || (a != nil && a.Asked.isLarge(ctx))
 }
 
 func (p Problem) isLarge(ctx context.Context) bool {

@@ -74,7 +74,7 @@ func (p Problem) world(ctx context.Context, cached **verify.World, create worldC
 // runs replace every search: the answer is theirs, and [Search] repeats it.
 func List(ctx context.Context, p Problem) (*Answer, error) {
 	p.listOnly = true
-	answer, err := Decide(ctx, p, Options{Effort: p.Effort})
+	answer, err := Decide(ctx, p, Options{Effort: p.Effort, Observer: p.Observer})
 	switch {
 	case err != nil:
 		return nil, err

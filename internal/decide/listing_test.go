@@ -60,9 +60,9 @@ func TestPromptBoundsFollowAProofSoon(t *testing.T) {
 		t.Fatal(err)
 	}
 	var work meter.Work
-	how := decide.Prompt(decide.Options{Recovery: decide.BriefRecovery})
+	how := decide.Options{Prompt: true, Recovery: decide.BriefRecovery}
 	a, err := decide.Decide(meter.Counting(t.Context(), &work), *p, how)
-	if err != nil || decide.ProofOf(a) == nil {
+	if err != nil || a.WholeProof() == nil {
 		t.Fatalf("no proof: %v", err)
 	}
 	if work > decide.DefaultEffort*meter.Second/4 {

@@ -38,11 +38,12 @@ func checkInterrupts(t *testing.T, property string, p decide.Problem) {
 		ctx, interrupt := context.WithCancel(t.Context())
 		var lengths []int
 		var latest *decide.Interim
-		o := decide.WithObserver(decide.OnlyRuns(decide.DefaultEffort), func(known *decide.Interim) {
+		o := decide.OnlyRuns(decide.DefaultEffort)
+		o.Observer = func(known *decide.Interim) {
 			if ctx.Err() == nil {
 				latest = known
 			}
-		})
+		}
 		o.Progress = func(status string) {
 			parts := refutation.FindStringSubmatch(status)
 			if parts == nil || ctx.Err() != nil {
@@ -95,10 +96,10 @@ func TestWitnessesAreMinimizedOnlyOnRequest(t *testing.T) {
 		ping("b")@async :- boot("a");
 		sometimes("lost") :- now("b", 2), notin ping("b");
 		never("early") :- ping(N), now(N, 1);`)
-	for minimized, o := range map[bool]decide.Options{true: {}, false: decide.WithAnyWitnesses(decide.Options{})} {
+	for minimized, o := range map[bool]decide.Options{true: {}, false: {AnyWitnesses: true}} {
 		var trace worktrace.Trace
 		a, err := decide.Decide(trace.Attach(t.Context()), p, o)
-		if err != nil || a.Proof == nil || len(a.Verdict.PropertiesWith(verify.StatusReached)) != 1 {
+		if err != nil || a.Whole() == nil || len(a.Verdict.PropertiesWith(verify.StatusReached)) != 1 {
 			t.Fatalf("got the error %v; want a proof that reaches the claim", err)
 		}
 		if got := traced(&trace, "witnesses") != nil; got != minimized {

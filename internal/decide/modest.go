@@ -18,13 +18,6 @@ const (
 // reactionRounds is the time that a protocol gets to react to its last fact or input.
 const reactionRounds = 6
 
-// Prompt returns options with [Options.Modest] for a caller that can do without certified bounds if there is
-// a proof. The search for them then gets a small part of the effort.
-func Prompt(o Options) Options {
-	o.Modest, o.prompt = true, true
-	return o
-}
-
 // modest returns a verdict under small bounds that exercise every property, or nil. They are long enough to
 // expose most mistakes in an edited spec, and let it recover more slowly. If a proof has interrupted the
 // search, resumes lets it continue.
@@ -74,7 +67,7 @@ func (d *deepening) modest(ctx context.Context, resumes bool) *verify.Verdict {
 
 // modestVerdict is [deepening.modest] within the work that the options allow.
 func (c *conclusion) modestVerdict(ctx context.Context, o Options) *verify.Verdict {
-	if c.known.proof != nil && o.prompt {
+	if c.known.proof != nil && o.Prompt {
 		limited, cancel := meter.WithLimit(ctx, c.budget.effort/briefPart)
 		defer cancel()
 		ctx = limited

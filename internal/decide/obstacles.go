@@ -23,11 +23,11 @@ func ObstaclesOf(r *prove.Result) obstacle.Set {
 }
 
 // UnstatedObstacles returns the obstacles to a proof, except one that the verdict of the answer already states.
-func UnstatedObstacles(a *Answer) obstacle.Set {
+func (a *Answer) UnstatedObstacles() obstacle.Set {
 	set := a.obstacles
 	set.Proof = obstacle.OrStated(set.Proof, a.NoProof)
 	set.Steps = obstacle.OrStated(set.Steps, a.NoSteps)
-	if obstacle.Equal(set.Proof, a.stop) && a.growing == nil {
+	if obstacle.Equal(set.Proof, a.stop) && a.Growing == nil {
 		set.Proof = nil // the same limit has ended both searches
 	}
 	return set
@@ -35,7 +35,7 @@ func UnstatedObstacles(a *Answer) obstacle.Set {
 
 // UnstatedLimit returns [Answer.Limit] as an obstacle. It returns nil if the verdict states that limit, or if
 // it is also the obstacle to a proof.
-func UnstatedLimit(a *Answer) *obstacle.Obstacle {
+func (a *Answer) UnstatedLimit() *obstacle.Obstacle {
 	limit, stated := obstacle.OfLimit(a.Limit), []*obstacle.Obstacle{a.stop, a.obstacles.Proof}
 	if a.Verdict.Kind == verify.Certified {
 		stated = append(stated, obstacle.OfLimit(a.graded.interrupted))

@@ -49,7 +49,7 @@ func (c *conclusion) decideAlone(ctx context.Context, q verify.PropertyVerdict, 
 	case a.Verdict != nil && a.Verdict.Kind == verify.Counterexample:
 		found, spec := a.Verdict.Findings[0], a.Verdict.Spec
 		q.Status, q.Scenario, q.Time, q.Spec = verify.StatusViolated, found.Scenario, found.Violated[0].Time, &spec
-	case a.Proof != nil && implies.KindOf(q.Property) == implies.Never && a.Proof.Grounds().Grade() == verify.GradePass:
+	case a.Whole() != nil && implies.KindOf(q.Property) == implies.Never && a.WholeProof().Grounds().Grade() == verify.GradePass:
 		q.Status = verify.StatusHolds // a proof of progress would not imply that for the short bounds of the verdict
 	}
 	return q

@@ -57,6 +57,9 @@ func (o Options) searches() plan {
 	if o.Least != nil {
 		p = verdictPlan
 	}
+	if o.NoDeepening {
+		p = fullPlan.without(wholeDeepening, safetyDeepening, longRuns)
+	}
 	if o.plan != nil {
 		p = o.plan
 	}

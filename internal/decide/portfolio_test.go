@@ -114,11 +114,11 @@ func byDefault(b *testing.B, p decide.Problem) (got outcome, measured bool) {
 	switch {
 	case err != nil:
 		b.Fatal(err)
-	case decide.ProofOf(a) != nil:
+	case a.WholeProof() != nil:
 		got.extent = provesAll
-	case a.Safe != nil:
+	case a.ProvedSafe() != nil:
 		got.extent = provesSafety
-	case decide.CoverageOf(a).Scope != nil:
+	case a.Smaller(decide.Safety) != nil:
 		got.extent = provesScope
 	}
 	return got, a.Verdict.Kind != verify.Counterexample && got.work > meter.Second
@@ -131,7 +131,7 @@ func bestAlone(ctx context.Context, p decide.Problem, counts map[string]float64)
 	var whole portfolio.Attempt
 	for _, prover := range proversAlone {
 		attempt := &portfolio.Attempt{Provers: prover.selection}
-		outcomes = append(outcomes, proveAlone(portfolio.With(ctx, attempt), p, prover.name))
+		outcomes = append(outcomes, proveAlone(ctx, p, attempt, prover.name))
 		if attempt.Outgrown {
 			whole = *attempt
 		}
@@ -164,12 +164,13 @@ func bestAlone(ctx context.Context, p decide.Problem, counts map[string]float64)
 }
 
 // proveAlone does not wait for a recovery time.
-func proveAlone(ctx context.Context, p decide.Problem, name string) (got outcome) {
+func proveAlone(ctx context.Context, p decide.Problem, attempt *portfolio.Attempt, name string) (got outcome) {
 	got.search = name
 	ctx, cancel := meter.WithLimit(meter.Counting(ctx, &got.work), aloneWork)
 	defer cancel()
 	var safeAt meter.Work
 	o := decide.ProofOptions(p)
+	o.Attempt = attempt
 	o.Progress = func(step prove.Progress) {
 		if step.Safe && safeAt == 0 {
 			safeAt = got.work

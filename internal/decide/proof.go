@@ -17,7 +17,7 @@ type prover struct {
 	problem  *setup
 	known    *findings
 	recovery RecoverySearch
-	smaller  *prove.Result // see [WithSmaller]
+	smaller  *prove.Result // see [Options]
 	recovers func()        // is called once the proof lacks only its recovery time
 
 	cut         bool               // the end of the effort has stopped it
@@ -25,37 +25,31 @@ type prover struct {
 	recoveryCut bool               // it had a proof by then, and lacked only the least recovery time
 }
 
-// WithSmaller returns the options with a proof of the same spec in which one role has fewer nodes. It may be nil.
-func WithSmaller(o Options, proof *prove.Result) Options {
-	o.smaller = proof
-	return o
-}
-
-// SeededBy is [WithSmaller] for the options of a proof. If only lemmas have proved the smaller instance in time, the
+// SeededBy is [Options.Smaller] for the options of a proof. If only lemmas have proved the smaller instance in time, the
 // other provers will hardly prove a larger one.
 func SeededBy(o prove.Options, smaller *prove.Result) prove.Options {
-	if smaller != nil && ByLemmas(smaller) {
+	if smaller.ByLemmas() {
 		o.Smaller, o.PreferLemmas = smaller, true
 	}
 	return o
 }
 
 // run attempts a proof for all bounds.
-func (s *prover) run(ctx context.Context) {
+func (s *prover) run(ctx context.Context, attempt *portfolio.Attempt) {
 	p := s.problem
 	// A proof without a recovery time says nothing about a given EOT.
-	o := prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe}
+	o := prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe, Attempt: attempt}
 	whole, _ := s.known.attemptProof(ctx, p.Program, SeededBy(o, s.smaller)) // it records a fatal error
 	r := whole
-	s.cut, s.prospect = errors.Is(context.Cause(ctx), meter.ErrExhausted), portfolio.Of(ctx).Prospect
+	s.cut, s.prospect = errors.Is(context.Cause(ctx), meter.ErrExhausted), attempt.Prospect
 	s.recoveryCut = r.Verdict == prove.Proved && s.cut
 	if r.Verdict == prove.Proved && p.settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
-		if strict, _ := s.known.attemptProof(ctx, p.safety(), prove.Options{}); strict.Verdict != prove.Proved {
+		if strict, _ := s.known.attemptProof(ctx, p.safety(), prove.Options{Attempt: attempt}); strict.Verdict != prove.Proved {
 			r = strict
 		}
 	}
-	s.known.endAttempt(whole, r.ProvedInvariants())
+	s.known.endAttempt(whole, r)
 	switch {
 	case s.known.decided(), r.Verdict == prove.Counterexample:
 	case lacksRecovery(r) && s.known.simulated != nil && s.known.simulated.certain(): // see [findings.confirm]
@@ -84,13 +78,13 @@ func (f *findings) noteProgress(step prove.Progress) {
 	f.recovers = f.recovers || step.Proved
 }
 
-// endAttempt records the result of the attempt on the whole spec, and the never invariants that it has proved.
-func (f *findings) endAttempt(r *prove.Result, safe []string) {
+// endAttempt records the result of the attempt on the whole spec, and of the one that decides its never invariants.
+func (f *findings) endAttempt(r, safe *prove.Result) {
 	f.attempt, f.safeSoFar = r, false
 	f.recovers = f.recovers && r.Verdict == prove.Proved // its validation can have withdrawn the proof
 	f.proveSafe(safe)
 	if r.OnlyProgress != nil && f.problem.OpenEOT {
-		f.recoveryScope = &Scope{Proof: r.OnlyProgress, Properties: progressNames(f.problem.Program)}
+		f.recoveryScope = f.problem.asked.state(progressOf(f.problem.Program, r.OnlyProgress))
 	}
 }
 
@@ -104,10 +98,12 @@ func (f *findings) noteWithdrawal(r *prove.Result) {
 	}
 }
 
-// proveSafe records the never invariants that are proved, if any.
-func (f *findings) proveSafe(names []string) {
-	if len(names) > len(f.safe) {
-		f.safe = names
+// proveSafe records the never invariants that an attempt has proved, if any.
+func (f *findings) proveSafe(r *prove.Result) {
+	t := safetyOf(r)
+	t.Proof.Options.Settle = false // only progress needs crashes to stop
+	if t.Properties != nil && (f.safe == nil || len(t.Properties) > len(f.safe.Properties)) {
+		f.safe = f.problem.asked.state(t)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/dev/tier"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // The client gives up only after several rounds of losses.
@@ -31,7 +32,7 @@ func TestClaimsRespectAGivenBound(t *testing.T) {
 			t.Fatal(err)
 		}
 		v := answer.Verdict
-		if v.Grade().Passes() != reached || (reached && answer.Proof == nil) {
+		if v.Grade().Passes() != reached || (reached && answer.Whole() == nil) {
 			t.Errorf("%s: got the grade %v and %q, but reached is %t", bound, v.Grade(), answer.NoProof, reached)
 		}
 		for _, claim := range v.PropertiesWith(verify.StatusReached) {
@@ -58,11 +59,11 @@ func TestAProofWithoutARecoveryTimeCertifiesNoBounds(t *testing.T) {
 			interrupt()
 		}
 	}})
-	if err != nil || a.Eventual == nil || a.Proof != nil || a.Verdict.Grade() != verify.GradePass {
+	if err != nil || a.Whole() == nil || a.WholeProof().Recovery != prove.UnknownRecovery || a.Verdict.Grade() != verify.GradePass {
 		t.Fatalf("got %+v, %v; want a pass with only Eventual", a, err)
 	}
-	if a.Verdict.Spec.EOT != 0 || decide.RunBounds(a).EOT == 0 || decide.Uncertified(a) == nil {
-		t.Errorf("the verdict has the bounds %v, and runs have %v", a.Verdict.Spec, decide.RunBounds(a))
+	if a.Verdict.Spec.EOT != 0 || a.RunBounds().EOT == 0 || a.Uncertified() == nil {
+		t.Errorf("the verdict has the bounds %v, and runs have %v", a.Verdict.Spec, a.RunBounds())
 	}
 }
 
@@ -81,7 +82,7 @@ func TestTheRecoveryTimeGetsOnlyItsPartOfTheEffort(t *testing.T) {
 	for _, search := range []decide.RecoverySearch{decide.SkipRecovery, decide.BriefRecovery, decide.FullRecovery} {
 		var spent meter.Work
 		a, err := decide.Decide(meter.Counting(t.Context(), &spent), *p, decide.Options{Effort: effort, Recovery: search})
-		if err != nil || !decide.RecoveryUnfinished(a) || a.Verdict.Grade() != verify.GradePass {
+		if err != nil || !a.RecoveryUnfinished || a.Verdict.Grade() != verify.GradePass {
 			t.Fatalf("search %d: got %+v, %v; want a proof without a recovery time", search, a, err)
 		}
 		work[search] = spent

@@ -20,7 +20,7 @@ import (
 func tracedAnswer(t *testing.T, text string, work meter.Work) (*decide.Answer, *worktrace.Trace) {
 	t.Helper()
 	var trace worktrace.Trace
-	o := decide.WithoutDeepening(decide.Options{})
+	o := decide.Options{NoDeepening: true}
 	answer, err := decide.DecideWithin(trace.Attach(t.Context()), problemOf(t, text), o, work)
 	if err != nil {
 		t.Fatal(err)
@@ -69,7 +69,7 @@ func TestStepsThatOutlastTheirTrialStillProve(t *testing.T) {
 	}
 	var trace worktrace.Trace
 	answer, err := decide.Decide(trace.Attach(t.Context()), p, decide.Options{})
-	if err != nil || decide.ProofOf(answer) == nil {
+	if err != nil || answer.WholeProof() == nil {
 		t.Fatalf("got no proof, and the error %v", err)
 	}
 	steps := traced(&trace, "proof", "interleaved steps")
@@ -141,7 +141,7 @@ func TestAProofMayFinishItsCheck(t *testing.T) {
 	// The turns, which are a quarter longer than the effort, end shortly before the proof does.
 	turns := max(work*49/50, found+1)
 	a, err := decide.DecideWithin(t.Context(), p, decide.OnlyProof(decide.Options{}), turns*4/5)
-	if err != nil || turns >= work || decide.ProofOf(a) == nil {
+	if err != nil || turns >= work || a.WholeProof() == nil {
 		t.Errorf("with %d of the work %d, Decide has no proof, and the error %v", turns, work, err)
 	}
 }
@@ -149,7 +149,7 @@ func TestAProofMayFinishItsCheck(t *testing.T) {
 // More effort cannot prove a spec whose counter grows, but it can prove the next scope.
 func TestTheClosestProofSucceedsWithMoreWork(t *testing.T) {
 	a, _ := tracedAnswer(t, "// molly: crashes=0"+strings.Replace(auction, ", K < MaxBid", "", 1), meter.Second/4)
-	coverage := decide.CoverageOf(a)
+	coverage := a.Coverage()
 	if !coverage.Outgrown || coverage.Closest == nil || coverage.Closest.Proof.Options.Caps == nil {
 		t.Fatalf("the coverage is %+v; want growing values, and a closest proof under a cap", coverage)
 	}
@@ -162,7 +162,7 @@ func TestTheClosestProofSucceedsWithMoreWork(t *testing.T) {
 func TestASlowProofIsTheClosestIfNoValueCanBeLimited(t *testing.T) {
 	text := strings.NewReplacer("const MaxBid = 15;", "", "MaxBid", "12", `"a", "b", "c"`, `"a"`).Replace(auction)
 	a, _ := tracedAnswer(t, "// molly: crashes=0"+text, meter.Second/1000)
-	closest := decide.CoverageOf(a).Closest
+	closest := a.Coverage().Closest
 	if closest == nil || closest.Constants != nil || closest.Proof.Options.Caps != nil {
 		t.Errorf("the closest proof is %+v; want that of the spec as written", closest)
 	}

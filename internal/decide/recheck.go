@@ -34,7 +34,7 @@ func (h History) After(p Problem, v *verify.Verdict, a *Answer) History {
 	if h.refuted {
 		h.run, h.flawed = &Run{Spec: v.Spec, Faults: v.Findings[0].Scenario}, p
 	}
-	if proof := ProofOf(a); ByLemmas(proof) {
+	if proof := a.WholeProof(); proof.ByLemmas() {
 		h.lemmas = proof
 	}
 	return h

@@ -29,12 +29,13 @@ func refutedBefore(t *testing.T, text string) decide.History {
 
 // provedBefore adds a proof by lemmas to a history, and reports whether there is one.
 func provedBefore(t *testing.T, h decide.History, p decide.Problem) (decide.History, bool) {
-	ctx := portfolio.With(t.Context(), &portfolio.Attempt{Provers: portfolio.OnlyLemmas})
-	r, err := prove.Prove(ctx, p.Program, decide.ProofOptions(p))
+	o := decide.ProofOptions(p)
+	o.Attempt = &portfolio.Attempt{Provers: portfolio.OnlyLemmas}
+	r, err := prove.Prove(t.Context(), p.Program, o)
 	if err != nil || r.Verdict != prove.Proved {
 		return h, false
 	}
-	return h.After(p, &verify.Verdict{Kind: verify.Certified}, &decide.Answer{Proof: r}), true
+	return h.After(p, &verify.Verdict{Kind: verify.Certified}, &decide.Answer{Theorems: []*decide.Theorem{decide.Stated(p.Program, r)}}), true
 }
 
 const (
@@ -189,7 +190,7 @@ func checkPreliminary(t *testing.T, history decide.History, text string) string 
 	switch {
 	case err != nil:
 	case strings.HasPrefix(got, stillFails):
-		if decide.ProofOf(a) != nil {
+		if a.WholeProof() != nil {
 			t.Errorf("%s, but the spec is proved\n%s", got, text)
 		}
 		return stillFails

@@ -55,9 +55,6 @@ func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Optio
 	return r, err
 }
 
-// RecoveryUnfinished reports whether a proof lacks its recovery time only because the effort has ended that search.
-func RecoveryUnfinished(a *Answer) bool { return a.Eventual != nil && a.recoveryCut }
-
 // LacksSettle reports whether only late crashes keep lemmas from attempting the progress of a program.
 func LacksSettle(p *datalog.Program, o prove.Options) bool {
 	return !lemmasApply(p, o, o.Settle) && lemmasApply(p, o, true)

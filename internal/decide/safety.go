@@ -80,21 +80,22 @@ func safetyProvers(p *datalog.Program, whole *portfolio.Attempt) portfolio.Selec
 }
 
 // proveSafety attempts a proof of only the never invariants, given the state of the attempt on the whole spec.
-func proveSafety(ctx context.Context, problem *setup, known *findings, earlier *portfolio.Attempt) {
+func proveSafety(ctx context.Context, problem *setup, known *findings, attempt, earlier *portfolio.Attempt) {
 	// If values grow in the abstract system too, safety alone would fail like the whole spec.
 	if whole := known.attempt; whole != nil && whole.SuggestedCap != "" && obstacle.SetOf(whole.Obstacle).Lemmas != nil {
 		worktrace.Report(ctx, worktrace.GaveUp)
 		return
 	}
-	portfolio.Of(ctx).Provers = safetyProvers(problem.Program, earlier)
-	r, _ := known.attemptProof(ctx, problem.selecting(NeverNames(problem.Program)), prove.Options{PreferLemmas: true})
+	attempt.Provers = safetyProvers(problem.Program, earlier)
+	o := prove.Options{PreferLemmas: true, Attempt: attempt}
+	r, _ := known.attemptProof(ctx, problem.selecting(NeverNames(problem.Program)), o)
 	if r.Verdict == prove.Proved {
 		r.Safety = r.Properties
 	}
 	switch {
 	case known.decided(), r.Verdict == prove.Counterexample:
 	case r.ProvedInvariants() != nil:
-		known.proveSafe(r.ProvedInvariants())
+		known.proveSafe(r)
 		worktrace.Report(ctx, worktrace.ProvedSafety)
 	case ctx.Err() == nil:
 		known.noteSafetyAttempt(r)

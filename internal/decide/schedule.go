@@ -166,12 +166,12 @@ func (s *scheduler) deepenSafety(ctx context.Context) {
 }
 
 func (s *scheduler) proveWhole(ctx context.Context) {
-	s.prover.run(portfolio.With(ctx, s.attempts[wholeProof]))
+	s.prover.run(ctx, s.attempts[wholeProof])
 }
 
 func (s *scheduler) proveSafety(ctx context.Context) {
 	s.status.announce("proving safety")
-	proveSafety(portfolio.With(ctx, s.attempts[safetyProof]), s.problem, s.known, s.attempts[wholeProof])
+	proveSafety(ctx, s.problem, s.known, s.attempts[safetyProof], s.attempts[wholeProof])
 }
 
 // proveScopes returns a search for scopes. If it finds no value to limit, it tries again whenever the proofs of the
@@ -181,7 +181,7 @@ func (s *scheduler) proveScopes(name search, share func() meter.Work) func(conte
 		prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(share)}
 		prover.brief, prover.progress = s.budget.effort/partialPart, name == recoveryScopes
 		prover.whole, prover.outgrown = s.attempts[wholeProof], s.outgrown
-		ctx = portfolio.With(ctx, s.attempts[name])
+		prover.attempt = s.attempts[name]
 		for ctx.Err() == nil {
 			news := s.growthNews()
 			if limited := prover.run(ctx); limited || news.final() {

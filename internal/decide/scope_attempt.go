@@ -19,7 +19,7 @@ import (
 
 // scopeProblem is the problem for a scope. Its program is nil if the constants or roles are invalid.
 type scopeProblem struct {
-	scope   *Scope // its proof has only the options so far
+	scope   *Theorem // its proof has only the options so far
 	program *datalog.Program
 	goal    string // for the status line
 }
@@ -28,7 +28,8 @@ type scopeProblem struct {
 func (s *scopeProver) prepare(ctx context.Context, instance roles.Instance) scopeProblem {
 	constants, caps := s.limits.settings()
 	smaller := instance.Resized
-	scope := &Scope{Proof: &prove.Result{}, Properties: NeverNames(s.problem.Program), Roles: smaller}
+	scope := &Theorem{Goal: Safety, Smaller: true, Proof: &prove.Result{}}
+	scope.Properties, scope.Roles = NeverNames(s.problem.Program), smaller
 	for _, k := range constants {
 		scope.Constants = append(scope.Constants, k.Name+"="+k.Value.String())
 	}
@@ -40,9 +41,9 @@ func (s *scopeProver) prepare(ctx context.Context, instance roles.Instance) scop
 	if s.progress || scope.Properties == nil {
 		goal, scope.Properties = "the invariants", invariantNames(p, func(implies.Kind) bool { return true })
 		o.Settle, o.Eventually = s.problem.settled, s.problem.lemmasSuitCaps()
-		o.PreferLemmas = o.Eventually
+		o.PreferLemmas, scope.Goal = o.Eventually, Progress
 	} else if caps == nil && smaller == nil && !s.problem.mixed() {
-		scope.guards = guardsOf(p, scope.Constants)
+		scope.Guards = guardsOf(p, scope.Constants)
 	}
 	for _, q := range p.Claims() {
 		scope.Properties = append(scope.Properties, q.Name)
@@ -63,7 +64,7 @@ func (s *scopeProver) prepare(ctx context.Context, instance roles.Instance) scop
 //
 // A scope counts only if it exercises every property. So the attempt ends once the samples of its search for
 // lemmas fail to do that, unless no larger scope is left.
-func (s *scopeProver) prove(ctx context.Context, instance roles.Instance) (scope *Scope, err error) {
+func (s *scopeProver) prove(ctx context.Context, instance roles.Instance) (scope *Theorem, err error) {
 	problem := s.prepare(ctx, instance)
 	scope = problem.scope
 	if problem.program == nil {
@@ -74,13 +75,15 @@ func (s *scopeProver) prove(ctx context.Context, instance roles.Instance) (scope
 	s.known.noteUnfinished(new(*scope), s.progress)
 	traced, end := worktrace.Begin(ctx, name)
 	defer end()
-	attempt := portfolio.Of(ctx)
+	attempt := s.attempt
 	*attempt = portfolio.Attempt{}
 	hasLarger := instance.Resized != nil || s.limits.canRise()
 	needless := func() bool { return (attempt.Unexercised && hasLarger) || s.outdated() }
 	needed, cancel := until(traced, needless)
 	defer cancel()
-	scope.Proof, err = s.known.attemptWith(needed, problem.program, scope.Proof.Options)
+	o := scope.Proof.Options
+	o.Attempt = attempt
+	scope.Proof, err = s.known.attemptWith(needed, problem.program, o)
 	if ctx.Err() != nil && !scope.passes() {
 		return scope, err
 	}
@@ -111,7 +114,7 @@ func (s *scopeProver) lowered(ctx context.Context, constants []dedalus.Constant,
 	return source.Datalog()
 }
 
-func scopeName(scope *Scope) string {
+func scopeName(scope *Theorem) string {
 	settings := slices.Clone(scope.Constants)
 	if caps := scope.Proof.Options.Caps; len(caps) > 0 {
 		settings = append(settings, caps.String())

@@ -20,6 +20,7 @@ type scopeProver struct {
 	known    *findings
 	status   *status
 	forecast func() forecast
+	attempt  *portfolio.Attempt // the current one
 	whole    *portfolio.Attempt // on the spec as written
 	outgrown func() bool        // see [scheduler.outgrown]
 	brief    meter.Work         // for the attempts that succeed soon if at all
@@ -175,20 +176,22 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 		return false
 	}
 	lemmasGaveUp := obstacle.SetOf(r.Obstacle).Lemmas != nil && r.Options.Eventually
-	tooSmall := r.Verdict == prove.Proved || portfolio.Of(ctx).Unexercised || (r.Recovery == 0 && !lemmasGaveUp)
+	tooSmall := r.Verdict == prove.Proved || s.attempt.Unexercised || (r.Recovery == 0 && !lemmasGaveUp)
 	return tooSmall && s.limits.raise()
 }
 
 // proveScope records a scope. If the only invariants of a spec need no recovery time, they state safety.
-func (f *findings) proveScope(scope *Scope, ofProgress bool) {
+func (f *findings) proveScope(scope *Theorem, ofProgress bool) {
+	scope.Decided = scope.among(scope.Proof.Properties)
+	f.problem.asked.state(scope)
 	if ofProgress || scope.Proof.Recovery > 0 {
-		f.recoveryScope = scope
+		scope.Goal, f.recoveryScope = Progress, scope
 	} else {
-		f.scope = scope
+		scope.Goal, f.scope = Safety, scope
 	}
 }
 
 // passes reports whether the proof has succeeded, and exercises every property.
-func (s *Scope) passes() bool {
+func (s *Theorem) passes() bool {
 	return s.Proof.Verdict == prove.Proved && s.Proof.Grounds().Grade() == verify.GradePass
 }

@@ -96,13 +96,13 @@ func TestLawScopesHold(t *testing.T) {
 				t.Fatalf("%v\n%s", err, s)
 			}
 			refuted := answer.Verdict.Kind == verify.Counterexample
-			if refuted != (s.flawed > 0) || decide.ProofOf(answer) != nil {
+			if refuted != (s.flawed > 0) || answer.WholeProof() != nil {
 				t.Errorf("work %d: the verdict is %s\n%s", work, answer.Verdict.Kind, s)
 			}
 			if !refuted && work >= meter.Second && spent > work*3/2 {
 				t.Errorf("work %d: spent %d\n%s", work, spent, s)
 			}
-			last = decide.CoverageOf(answer)
+			last = answer.Coverage()
 			if last.Scope == nil {
 				continue
 			}
@@ -153,11 +153,11 @@ const auction = `
 func scopesWithin(t *testing.T, text string, work meter.Work) (scopes []string, last *decide.Scope) {
 	t.Helper()
 	var trace worktrace.Trace
-	answer, err := decide.DecideWithin(trace.Attach(t.Context()), problemOf(t, text), decide.WithoutDeepening(decide.Options{}), work)
+	answer, err := decide.DecideWithin(trace.Attach(t.Context()), problemOf(t, text), decide.Options{NoDeepening: true}, work)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if decide.ProofOf(answer) != nil {
+	if answer.WholeProof() != nil {
 		t.Fatal("Decide has proved the whole spec; want a proof that is too slow")
 	}
 	for _, search := range trace.Searches() {
@@ -167,7 +167,7 @@ func scopesWithin(t *testing.T, text string, work meter.Work) (scopes []string, 
 			}
 		}
 	}
-	return scopes, decide.CoverageOf(answer).Scope
+	return scopes, answer.Smaller(decide.Safety)
 }
 
 func TestASlowProofGetsAScope(t *testing.T) {

@@ -25,6 +25,7 @@ type conclusion struct {
 	status  *status
 	turns   *scheduler
 
+	assessed    bool // the answer has its coverage
 	sampledOnly bool // see restsOnRandomRuns
 }
 
@@ -49,8 +50,8 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 	c.known.interrupt(context.Cause(parent))
 	b, _ = grade(c.problem.asked, c.known.evidence)
 	// The coverage comes first, because listing the inputs for the verdict can use up the work that is left.
-	assessed := (b == byBounds || b == byUnresolved || b == noBasis) && c.problem.open() && c.turns.plan.has(coverageSearch)
-	if assessed {
+	c.assessed = (b == byBounds || b == byUnresolved || b == noBasis) && c.problem.open() && c.turns.plan.has(coverageSearch)
+	if c.assessed {
 		c.assess(ctx, b == byBounds)
 	}
 	switch b {
@@ -62,7 +63,7 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 			c.decideOthers(ctx, c.Verdict)
 		}
 	case byProof:
-		if !o.anyWitnesses {
+		if !o.AnyWitnesses {
 			c.known.minimizeWitnesses(ctx, min(c.budget.exact, runsPart*c.budget.left()))
 		}
 		if c.turns.plan.has(coverageSearch) && !o.Modest {
@@ -83,7 +84,7 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 	if err := cmp.Or(c.known.err, err); err != nil {
 		return err
 	}
-	if assessed {
+	if c.assessed {
 		c.noteWitnesses()
 	}
 	if c.known.bounded != nil {
@@ -217,7 +218,7 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 			v.Properties = append(v.Properties, property)
 		}
 	}
-	c.Vacuity, c.vacuityAt = d.explainVacuity(ctx, v)
+	c.Vacuity = d.explainVacuity(ctx, v)
 	if len(c.known.certified) > 0 {
 		v.Unseen, v.Warnings = c.known.largest().Unseen, c.known.largest().Warnings
 	}
@@ -229,19 +230,10 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 	return v, nil
 }
 
-// VacuityPosition returns the rule or premise that an entry of [Answer.Vacuity] blames, if it is known.
-func VacuityPosition(a *Answer, entry int) datalog.Position {
-	if entry >= len(a.vacuityAt) { // a caller has built the answer
-		return datalog.Position{}
-	}
-	return a.vacuityAt[entry]
-}
-
-// explainVacuity names the premise that keeps a never rule vacuous, and returns its position too.
-// Only a bounded search finds it.
-func (d *deepening) explainVacuity(ctx context.Context, v *verify.Verdict) (list []string, at []datalog.Position) {
+// explainVacuity names the premise that keeps a never rule vacuous. Only a bounded search finds it.
+func (d *deepening) explainVacuity(ctx context.Context, v *verify.Verdict) (list []Vacuity) {
 	if len(v.PropertiesWith(verify.StatusVacuous)) == 0 {
-		return nil, nil
+		return nil
 	}
 	ctx, cancel := meter.WithLimit(ctx, meter.Second)
 	defer cancel()
@@ -250,13 +242,13 @@ func (d *deepening) explainVacuity(ctx context.Context, v *verify.Verdict) (list
 	}
 	bounded, _, err := d.probe(ctx, d.bounds(), false)
 	if err != nil {
-		return nil, nil
+		return nil
 	}
 	for _, q := range bounded.PropertiesWith(verify.StatusVacuous) {
 		if q.Kind == datalog.NeverProperty && slices.Contains(d.known.proof.Vacuous(), q.Name) {
-			list = append(list, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
-			at = append(at, q.ReasonPos)
+			text := fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short())
+			list = append(list, Vacuity{text, q.ReasonPos})
 		}
 	}
-	return list, at
+	return list
 }

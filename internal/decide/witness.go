@@ -95,13 +95,6 @@ func proveTraced(ctx context.Context, p *datalog.Program, o prove.Options) (*pro
 	return r, err
 }
 
-// WithAnyWitnesses returns options for a caller that does not show the witnesses of a proof, which then need
-// not be minimized.
-func WithAnyWitnesses(o Options) Options {
-	o.anyWitnesses = true
-	return o
-}
-
 // minimizeWitnesses is [minimizeWitnesses] within the given bound.
 func (f *findings) minimizeWitnesses(ctx context.Context, work meter.Work) {
 	before := slices.Clone(f.proof.Properties)

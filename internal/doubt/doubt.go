@@ -25,7 +25,7 @@ import (
 // user has given the bounds. runs is from [decide.Given], and has the bounds of the verdict.
 func Check(ctx context.Context, source *dedalus.Program, runs decide.Problem, answer *decide.Answer, v *verify.Verdict) {
 	v.Warnings = slices.Clone(v.Warnings)
-	if answer != nil && (answer.Asked.OpenEOT || decide.ProofOf(answer) != nil) { // a longer run may reach the node
+	if answer != nil && (answer.Asked.OpenEOT || answer.WholeProof() != nil) { // a longer run may reach the node
 		v.Warnings = slices.DeleteFunc(v.Warnings, func(w verify.Warning) bool { return w.Code == "silent-node" })
 	}
 	// An unfinished search without bounds can still have proofs of some invariants.
@@ -38,7 +38,7 @@ func Check(ctx context.Context, source *dedalus.Program, runs decide.Problem, an
 	}
 	bounds := Bounds{Spec: runs.Spec, Nodes: runs.Nodes, Matter: true}
 	if answer != nil {
-		c.strategy, c.effort, c.proof = verify.Symbolic, answer.Effort, decide.ProofOf(answer)
+		c.strategy, c.effort, c.proof = verify.Symbolic, answer.Effort, answer.WholeProof()
 		bounds.Open, bounds.Matter = &answer.Asked, c.proof == nil && v.Kind == verify.Certified
 	}
 	c.program = withInputs(ctx, runs, answer)
@@ -83,7 +83,7 @@ func CheckProof(ctx context.Context, source *dedalus.Program, r *prove.Result) (
 func BeforeSweep(ctx context.Context, source *dedalus.Program, o verify.Options) []verify.Warning {
 	c := &passChecks{runs: shortRuns(ctx, source, o, nil), written: source, source: source.Datalog()}
 	c.program = forRuns(ctx, c.runs)
-	return append(c.misdirected(ctx, decide.WarningsWork(nil, 0)/samplingPart), c.run(ctx)...)
+	return append(c.misdirected(ctx, decide.WarningsWork(decide.DefaultEffort)/samplingPart), c.run(ctx)...)
 }
 
 // AfterSweep returns the vacuous invariants under the largest bounds that a sweep has certified. Its searches show

@@ -51,7 +51,10 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	ctx, end := worktrace.Begin(ctx, "warnings")
 	defer end()
 	effort := min(cmp.Or(c.effort, decide.DefaultEffort), decide.MaxEffort)
-	work := decide.WarningsWork(c.answer, effort)
+	work := decide.WarningsWork(effort)
+	if c.answer != nil {
+		work = c.answer.WarningsWork()
+	}
 	checks := c.checks()
 	if c.proof != nil { // a proof has no evaluation yet, which can be expensive
 		c.expiring = c.expiringTimers(ctx, work/samplingPart)

@@ -2,8 +2,6 @@
 // prospects here, so that the turns follow the problem at hand and need no shares that are fitted to known specs.
 package portfolio
 
-import "context"
-
 // Prospect is how likely a prover is to finish, judged by its own state. Only the order of the values matters.
 type Prospect int
 
@@ -47,19 +45,4 @@ type Attempt struct {
 	// Growing has the relations that it has named, if any.
 	Outgrown bool
 	Growing  []string
-}
-
-type attemptKey struct{}
-
-// With returns the context for the attempt that a describes.
-func With(ctx context.Context, a *Attempt) context.Context {
-	return context.WithValue(ctx, attemptKey{}, a)
-}
-
-// Of returns the attempt of a context, or a new one that nobody else reads.
-func Of(ctx context.Context) *Attempt {
-	if a, found := ctx.Value(attemptKey{}).(*Attempt); found {
-		return a
-	}
-	return &Attempt{}
 }

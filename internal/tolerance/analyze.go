@@ -91,7 +91,7 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 		return nil, err
 	}
 	search.Spec.Inputs = nil
-	large := decide.SkippedDeepening(o.known)
+	large := o.known.SkippedDeepening()
 	if large {
 		search.Spec.EOT, search.Spec.EFF = decide.SampledRounds, decide.SampledRounds
 	}

@@ -9,7 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/spec/claim"
+	"molly/internal/spec/extent"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -75,7 +75,7 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 	v := answer.Verdict
 	o := &Outcome{Spec: v.Spec, Vacuous: vacuous(v)}
 	o.Spec.Inputs = nil
-	switch proof := decide.ProofOf(answer); {
+	switch proof := answer.WholeProof(); {
 	case v.Kind == verify.Counterexample:
 		found := v.Findings[0]
 		o.Verdict, o.Vacuous, o.Scenario, o.Violated, o.Minimal = Breaks, nil, found.Scenario, found.Violated, v.Complete
@@ -90,12 +90,12 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 		o.unresolved = &decide.Run{Spec: answer.Unresolved.Spec, Faults: answer.Unresolved.Scenario}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):
 		o = endedEarly(ctx, c.Spec, answer.Limit)
-	case decide.SkippedDeepening(answer) && answer.Simulated.Runs > 0:
+	case answer.SkippedDeepening() && answer.Simulated.Runs > 0:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Runs: answer.Simulated.Runs}
 		o.Reason = "no violation in " + numeral.Count(o.Runs, "run")
-	case v.Kind == verify.Certified && decide.CoversFaults(answer):
+	case v.Kind == verify.Certified && answer.CoversFaults():
 		o.Verdict, o.Reason = Certified, answer.NoProof
-	case decide.ShortfallOf(answer) == decide.Postponed: // a table needs a shorter text
+	case answer.Shortfall() == decide.Postponed: // a table needs a shorter text
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: lateInput}
 	default:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}
@@ -109,11 +109,11 @@ func endedEarly(ctx context.Context, spec failure.Spec, err error) *Outcome {
 }
 
 // extentOfLemmas returns nil for other proofs.
-func (c *check) extentOfLemmas(proof *prove.Result) *claim.Extent {
-	if !decide.ByLemmas(proof) {
+func (c *check) extentOfLemmas(proof *prove.Result) *extent.Extent {
+	if !proof.ByLemmas() {
 		return nil
 	}
-	return new(claim.ExtentOf(c.Program, proof))
+	return new(proof.Extent(c.Program))
 }
 
 func vacuous(v *verify.Verdict) (names []string) {

@@ -27,7 +27,7 @@ func (r *Result) Claim(row *Row, o *Outcome) *claim.Claim {
 	}
 	proof := &prove.Result{Options: decide.ProofOptions(problem), Recovery: o.Recovery}
 	if small := o.scope; o.Verdict != Proved {
-		part = small.Part()
+		part = small.Part
 		proof.Options.Caps, proof.FailureFreeRounds = small.Proof.Options.Caps, small.Proof.FailureFreeRounds
 	}
 	return claim.Proved(claim.Problem{Program: program, Spec: row.Spec}, proof, part)

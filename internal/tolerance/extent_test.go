@@ -24,12 +24,12 @@ func TestExtentKeepsLemmas(t *testing.T) {
 	p, o := load(t, flooding)
 	o.Spec.Inputs, o.Spec.CrashUntil = nil, 2
 	proof, err := prove.Prove(t.Context(), p.Datalog(), prove.Options{Spec: o.Spec, Nodes: o.Nodes, Settle: true})
-	if err != nil || !decide.ByLemmas(proof) {
+	if err != nil || !proof.ByLemmas() {
 		t.Fatalf("no proof by lemmas: %+v, %v", proof, err)
 	}
-	extent := claim.ExtentOf(p.Datalog(), proof)
-	if len(extent.Beyond) != 4 {
-		t.Errorf("the proof also covers %q", extent.Beyond)
+	extent := proof.Extent(p.Datalog())
+	if beyond := claim.OfProof(p.Datalog(), proof, claim.Part{}).AlsoCovered(); len(beyond) != 4 {
+		t.Errorf("the proof also covers %q", beyond)
 	}
 	c := proof.Certificate(p)
 	c.Spec, c.Settle = extent.Spec, extent.Settle

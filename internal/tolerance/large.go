@@ -14,8 +14,9 @@ import (
 
 // Choosing returns the options with which to choose the bounds of the own model.
 func Choosing(o Options) decide.Options {
-	how := decide.Prompt(decide.Options{})
-	return decide.SamplingIfLarge(how, decide.SamplingEffort*max(o.Effort, 1))
+	how := decide.Options{Prompt: true}
+	how.EffortIfLarge = decide.SamplingEffort * max(o.Effort, 1)
+	return how
 }
 
 // OnBreak returns options that report each sampled row as soon as it breaks: those of a large spec,
@@ -138,14 +139,14 @@ func (a *analysis) proveOwn(ctx context.Context) {
 	a.pool.run("a proof", func() error {
 		problem := own.Problem(a.search)
 		problem.Source = a.source
-		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Seed: 1}
-		answer, err := decide.Decide(ctx, problem, decide.WithoutDeepening(how))
+		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Seed: 1, NoDeepening: true}
+		answer, err := decide.Decide(ctx, problem, how)
 		if err == nil {
 			a.known = answer
 		}
 		return fatal(err, own)
 	})
-	proof, scope := decide.ProofOf(a.known), decide.CoverageOf(a.known).Scope
+	proof, scope := a.known.WholeProof(), a.known.Smaller(decide.Safety)
 	switch {
 	case a.known.Verdict.Kind == verify.Counterexample:
 		a.checkRows(ctx) // they now start from a model without faults
@@ -159,7 +160,7 @@ func (a *analysis) proveOwn(ctx context.Context) {
 			row.Safety.scope = scope
 			row.Safety.ProvedWith = a.Claim(row, row.Safety).Restricted()
 		}
-	case own.Safety != nil && slices.Equal(a.known.Safe, a.Safety):
+	case own.Safety != nil && slices.Equal(a.known.ProvedSafe(), a.Safety):
 		*own.Safety = Outcome{Verdict: Proved, Spec: own.Spec}
 	}
 }

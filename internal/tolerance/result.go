@@ -15,7 +15,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/decide"
-	"molly/internal/spec/claim"
+	"molly/internal/spec/extent"
 	"molly/verify"
 )
 
@@ -138,11 +138,11 @@ type Outcome struct {
 	Lasts     int
 	Permanent bool
 
-	lemmas  *claim.Extent // of a proof by lemmas, or nil
-	scope   *decide.Scope // see ProvedWith
-	wider   *Row          // the row whose proof it has inherited, or nil
-	stopped bool          // a timeout or an interrupt has left it undecided
-	loops   bool          // the break lasts only while inputs keep coming
+	lemmas  *extent.Extent  // of a proof by lemmas, or nil
+	scope   *decide.Theorem // see ProvedWith
+	wider   *Row            // the row whose proof it has inherited, or nil
+	stopped bool            // a timeout or an interrupt has left it undecided
+	loops   bool            // the break lasts only while inputs keep coming
 	// unresolved is the run that has left it undecided, or nil. It has an error, or a violation that a
 	// limit has kept from being followed.
 	unresolved *decide.Run

@@ -137,7 +137,7 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 
 // knownProof returns the outcome of a check of the own row, if the choice of its bounds has proved it.
 func (a *analysis) knownProof(row *Row, c *check) *Outcome {
-	proof := decide.ProofOf(a.known)
+	proof := a.known.WholeProof()
 	if row != a.Own() || proof == nil || a.known.Asked.OpenEFF != c.OpenEFF {
 		return nil
 	}

@@ -12,7 +12,6 @@ import (
 	"molly/export/wire"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/decide"
 	"molly/internal/front/render/summary"
 	"molly/internal/front/verification"
 	"molly/verify"
@@ -58,7 +57,6 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	}
 	search := verification.Default()
 	search.All, search.Group = w.All, w.All
-	search.Effort = w.Project.effort()
 	search.Progress = progress(tell)
 	r := verification.Run(ctx, q, verification.Warnings(q), search)
 	if r.Verdict == nil {
@@ -70,7 +68,7 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 		out.FurtherEffort = a.SuggestedEffort
 		if r.Unproved && r.UnderItsBounds().Grade().Passes() {
 			out.Unproved = fmt.Sprintf("Not proved: the search ended at runs of %s, and a longer one may fail",
-				numeral.Count(decide.Largest(a).Spec.EOT, "round"))
+				numeral.Count(a.Largest().Spec.EOT, "round"))
 			if shallow := summary.Shallow(a); shallow != "" {
 				out.Unproved += "; " + shallow
 			}

@@ -36,12 +36,12 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (answer *d
 	if v.Insufficient != "" {
 		v.Insufficient += moreEffort(answer)
 	}
-	if e.Verdict == Vacuous && outcome(v).Verdict == Certified && decide.ByLemmas(answer.Proof) {
+	if e.Verdict == Vacuous && outcome(v).Verdict == Certified && answer.WholeProof().ByLemmas() {
 		if e.outgrown, err = tooDeep(ctx, problem, answer.Effort); err != nil {
 			return nil, "", err
 		}
 	}
-	e.Spec = decide.RunBounds(answer)
+	e.Spec = answer.RunBounds()
 	if v.Kind != verify.Counterexample || len(e.Faults) == 0 {
 		return answer, "", nil
 	}

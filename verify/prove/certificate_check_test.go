@@ -35,7 +35,7 @@ func TestEachKindOfCertificateIsValidated(t *testing.T) {
 		validateClaim = validate.Check
 		c, check := certificateBy(t, engines)
 		must(t, check())
-		validateClaim = func(_ context.Context, claim validate.Claim, _ meter.Work) validate.Result {
+		validateClaim = func(_ context.Context, claim validate.Statement, _ meter.Work) validate.Result {
 			if hasSystem := claim.System != nil; hasSystem == c.Interleaved {
 				t.Errorf("provers %v: the claim has a system: %t", engines, hasSystem)
 			}

@@ -43,11 +43,11 @@ type basis struct {
 }
 
 // claim returns the statement of a proof with some recovery time.
-func (o Options) claim(p *datalog.Program, recovery int, b basis) validate.Claim {
+func (o Options) claim(p *datalog.Program, recovery int, b basis) validate.Statement {
 	if b.program != nil {
 		p = b.program
 	}
-	c := validate.Claim{
+	c := validate.Statement{
 		Program: p, Options: o.runOptions, Recovery: recovery, EarliestEnd: o.earliestEnd, System: b.system,
 		Caps: maps.Clone(o.Caps), CapsUntilEFF: o.capsUntilEFF, Settle: o.Settle,
 	}
@@ -75,7 +75,7 @@ func (r *Result) review(ctx context.Context, p *datalog.Program, work meter.Work
 }
 
 // claims lists the statements of a result that need a validation.
-func (r *Result) claims(p *datalog.Program) (claims []validate.Claim) {
+func (r *Result) claims(p *datalog.Program) (claims []validate.Statement) {
 	o, recovery := r.Options, validate.OnlySafety
 	if r.Verdict == Proved {
 		o.capsUntilEFF, recovery = r.Invariant.CapsUntilEFF, r.Recovery
@@ -176,7 +176,7 @@ func (o Options) replay(
 
 // withdrawal returns the obstacle of a proof that fails its validation, or nil. It is for callers that need no
 // counterexample.
-func withdrawal(ctx context.Context, c validate.Claim, work meter.Work) error {
+func withdrawal(ctx context.Context, c validate.Statement, work meter.Work) error {
 	if why := objection(validateClaim(ctx, c, work)); why != nil {
 		return why
 	}

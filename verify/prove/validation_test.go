@@ -24,7 +24,7 @@ import (
 )
 
 func init() {
-	validateClaim = func(context.Context, validate.Claim, meter.Work) validate.Result { return validate.Result{} }
+	validateClaim = func(context.Context, validate.Statement, meter.Work) validate.Result { return validate.Result{} }
 }
 
 // withValidation enables the validation of proofs for a test, which must not be parallel.
@@ -36,7 +36,7 @@ func withValidation(t *testing.T) {
 
 func TestEachKindOfProofIsValidated(t *testing.T) {
 	withValidation(t)
-	validateClaim = func(_ context.Context, c validate.Claim, _ meter.Work) validate.Result {
+	validateClaim = func(_ context.Context, c validate.Statement, _ meter.Work) validate.Result {
 		if c.System != nil && c.System().Circuit == nil {
 			t.Error("a system has no circuit")
 		}
@@ -249,7 +249,7 @@ func TestAFailedValidationIsNoPass(t *testing.T) {
 			t.Errorf("got %v, want %s", err, want)
 		}
 	}
-	validateClaim = func(context.Context, validate.Claim, meter.Work) validate.Result {
+	validateClaim = func(context.Context, validate.Statement, meter.Work) validate.Result {
 		return validate.Result{Err: errors.New("the evaluator has failed")}
 	}
 	if err := proof.Certificate(p).Check(t.Context(), p); !errors.As(err, new(*UnsupportedError)) {

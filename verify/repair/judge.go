@@ -102,7 +102,7 @@ func (s *search) certify(c *candidate, m *mutate.Model) (*verify.Verdict, error)
 		return nil, err
 	case v.Kind == verify.Certified:
 		return v, nil
-	case decide.Uncertified(answer) != nil:
+	case answer.Uncertified() != nil:
 		return nil, nil
 	}
 	return answer.Verdict, nil

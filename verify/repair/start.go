@@ -91,7 +91,7 @@ func (s *search) certifyWithin(c *candidate, effort int) (*verify.Verdict, error
 		return nil, err
 	}
 	v := answer.Verdict
-	sufficient := decide.CoversFaults(answer) // a guard reports that
+	sufficient := answer.CoversFaults() // a guard reports that
 	if v.Kind != verify.Certified || !v.HasBounds() || !sufficient {
 		return nil, nil
 	}

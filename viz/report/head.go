@@ -12,7 +12,6 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/decide"
 	"molly/internal/front/render/summary"
 	"molly/internal/spec/roles"
 	"molly/verify"
@@ -56,13 +55,13 @@ func (f *filler) head(written sample.Result) Report {
 
 // proved reports whether the verdict holds for all bounds.
 func (f *filler) proved() bool {
-	return f.Verdict.Kind == verify.Certified && decide.ProofOf(f.Choice) != nil
+	return f.Verdict.Kind == verify.Certified && f.Choice.WholeProof() != nil
 }
 
 // stated returns the verdict of the headline. The page may show executions under smaller bounds.
 func (f *filler) stated() *verify.Verdict {
 	if f.Choice != nil && !f.proved() && f.Verdict.UnderItsBounds().Grade() == verify.GradePass {
-		return decide.Largest(f.Choice)
+		return f.Choice.Largest()
 	}
 	return f.Verdict
 }

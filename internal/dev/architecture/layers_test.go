@@ -171,6 +171,7 @@ var trusted = []string{
 	"verify/prove/internal/proofcheck", "verify/prove/internal/translate", "verify/prove/internal/sequential",
 	"verify/prove/internal/serial", "verify/prove/internal/serialcheck", "verify/certify",
 	"internal/induction/sentset", "internal/induction/relative", "internal/induction/limit", "internal/induction/check",
+	"internal/spec/extent",
 }
 
 // solverInterface links every SAT solver. The checkers select gini, which no prover uses.

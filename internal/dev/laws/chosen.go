@@ -8,6 +8,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // ChosenBounds is the law that the answer for a program without bounds agrees with verify on a grid of
@@ -38,7 +39,7 @@ func chosenBounds(edit func(*molly.Choice)) Law {
 		g := grid{t, source, q}
 		g.checkResults()
 		switch v := q.Choice.Verdict; {
-		case q.Choice.Proof != nil:
+		case timedProof(q.Choice) != nil:
 			t.checked("proved")
 			g.checkProof()
 		case v.Kind == verify.Counterexample:
@@ -102,7 +103,7 @@ func (g grid) checkProof() {
 		if choice.Settled {
 			crashUntil = eff
 		}
-		for _, slack := range []int{choice.Proof.Recovery, choice.Proof.Recovery + 2} {
+		for _, slack := range []int{choice.WholeProof().Recovery, choice.WholeProof().Recovery + 2} {
 			if q := g.under(eff+slack, eff, crashUntil); g.violation(q) != nil {
 				g.fail("false proof", "there is a counterexample under %v", q.Spec)
 			}
@@ -127,7 +128,7 @@ func (g grid) checkCertified() {
 
 // checkResults compares the result of each invariant with a direct search under its bounds.
 func (g grid) checkResults() {
-	for _, r := range decide.CoverageOf(g.chosen.Choice).Results {
+	for _, r := range g.chosen.Choice.Coverage().Results {
 		if r.Bounds.EOT == 0 || r.Bounds.EOT > muchLonger {
 			continue
 		}
@@ -160,4 +161,12 @@ func (g grid) checkCounterexample() {
 		}
 	}
 	g.fail("run ends too early", "%v under %v disappears in a longer run", v.Findings[0].Scenario, spec)
+}
+
+// timedProof returns the proof of an answer if that has a recovery time, and so implies results for given bounds.
+func timedProof(a *molly.Choice) *prove.Result {
+	if proof := a.WholeProof(); proof != nil && proof.Recovery != prove.UnknownRecovery {
+		return proof
+	}
+	return nil
 }

@@ -21,8 +21,8 @@ func TestChosenBoundsForRequests(t *testing.T) {
 
 func TestChosenBoundsCanFail(t *testing.T) {
 	hasty := chosenBounds(func(c *molly.Choice) {
-		if c.Proof != nil {
-			c.Proof.Recovery = 0
+		if proof := timedProof(c); proof != nil {
+			proof.Recovery = 0
 		}
 		c.Verdict.Kind = verify.Certified
 	})

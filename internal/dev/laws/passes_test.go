@@ -59,7 +59,7 @@ func claimOf(t *testing.T, p timedProgram) *passClaim {
 		return nil
 	}
 	c := &passClaim{eot: v.Spec.EOT, eff: v.Spec.EFF}
-	if proof := q.Choice.Proof; proof != nil {
+	if proof := timedProof(q.Choice); proof != nil {
 		c.recovery = &proof.Recovery
 	}
 	return c

@@ -112,7 +112,7 @@ func (s *subject) verify(t *testing.T, overlay map[string]string, effort int) (*
 	if err != nil {
 		return nil, nil, err
 	}
-	v, err := q.Verify(t.Context(), molly.Search{Effort: effort})
+	v, err := q.Verify(t.Context(), molly.Search{})
 	return q, v, err
 }
 

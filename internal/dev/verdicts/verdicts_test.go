@@ -55,7 +55,7 @@ func verdictOf(ctx context.Context, files fs.FS, name string, how molly.ChooseOp
 		return "", err
 	case v.Kind == verify.Certified && !v.UnderItsBounds().Grade().Passes(): // the record distinguishes a result without a proof
 		return "inconclusive", nil
-	case q.Choice.Proof != nil, q.Choice.Eventual != nil:
+	case q.Choice.Whole() != nil:
 		return "proved", nil
 	}
 	return string(v.Kind), nil

@@ -86,7 +86,7 @@ func newWidening(c *Conclusion) *widening {
 	w := &widening{Conclusion: c, horizon: leastHorizon, recovery: leastRecovery}
 	w.horizon = max(w.horizon, c.least.EFF, c.least.CrashUntil)
 	w.recovery = max(w.recovery, c.least.EOT-w.horizon)
-	if proof := decide.ProofOf(c.answer); proof != nil && proof.Recovery != prove.UnknownRecovery {
+	if proof := c.answer.WholeProof(); proof != nil && proof.Recovery != prove.UnknownRecovery {
 		w.recovery = max(w.recovery, proof.Recovery+2)
 	}
 	if run := c.verdict.Counterexample; run != nil {
@@ -175,7 +175,7 @@ func (w *widening) widenByVerifying(ctx context.Context, found *routes.Result, p
 	}
 	v := answer.Verdict
 	if len(v.Findings) == 0 {
-		found.AnyLength = decide.ProofOf(answer) != nil && !v.Vacuous
+		found.AnyLength = answer.WholeProof() != nil && !v.Vacuous
 		return false
 	}
 	before := *w

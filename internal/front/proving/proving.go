@@ -124,7 +124,7 @@ func (a *Attempt) Document() wire.Prove {
 	if p.Verdict == prove.Proved && p.Doubts.Mistake() == nil {
 		out.Claim = verification.Claim(subject, claim.OfProof(program, p.Result, claim.Part{}))
 	} else if out.Proved != nil {
-		out.SafetyClaim = verification.Claim(subject, claim.OfSafety(program, p.Result))
+		out.SafetyClaim = verification.Claim(subject, decide.PartsProved(program, p.Result)[0].Claim)
 	}
 	for _, rule := range p.DeadRules {
 		out.OutOfReach = append(out.OutOfReach, rule.Pos.Short())

@@ -34,12 +34,11 @@ func Reach(s text.Subject, a *decide.Answer) *wire.Reach {
 	if out == nil {
 		return nil
 	}
-	coverage := decide.CoverageOf(a)
-	if coverage.Scope != nil {
-		out.Evidence.Scope.Claim = Claim(s, decide.ScopeClaimOf(a, coverage.Scope))
+	if t := a.Smaller(decide.Safety); t != nil {
+		out.Evidence.Scope.Claim = Claim(s, t.Claim)
 	}
-	if coverage.Recovery != nil {
-		out.Evidence.RecoveryScope.Claim = Claim(s, decide.ScopeClaimOf(a, coverage.Recovery))
+	if t := a.Theorem(decide.Progress); t != nil {
+		out.Evidence.RecoveryScope.Claim = Claim(s, t.Claim)
 	}
 	return out
 }

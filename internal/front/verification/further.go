@@ -42,7 +42,7 @@ func (r Result) oneMoreNode(ctx context.Context, progress func(string)) *text.Fu
 	}
 	grown := row.Problem(asked.Options)
 	grown.OpenEOT, grown.OpenEFF = asked.OpenEOT, asked.OpenEFF
-	work := decide.OneMoreNodeWork(r.Choice)
+	work := r.Choice.OneMoreNodeWork()
 	answer, err := decide.Briefly(ctx, grown, work, func(step string) { progress("with " + row.Assumption + "; " + step) })
 	if err == nil && (answer.Verdict == nil || answer.Verdict.Kind != verify.Counterexample) {
 		return nil

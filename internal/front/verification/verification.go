@@ -18,7 +18,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/internal/spec/claim"
 	"molly/internal/spec/counter"
 	"molly/verify"
@@ -138,11 +138,13 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 		out.Chosen = nil
 		return out
 	}
-	out.Claim, out.SafetyClaim = Claim(subject, r.claim()), Claim(subject, decide.SafetyClaimOf(r.Choice))
+	out.Claim = Claim(subject, r.claim())
+	if safety := r.Choice.AsWritten(decide.Safety); safety != nil {
+		out.Proved, out.SafetyClaim = safety.Properties, Claim(subject, safety.Claim)
+	}
 	if r.Choice != nil {
-		out.Proved = r.Choice.Safe
-		out.Fragile = wire.NewProofWitness(r.Question.Datalog(), decide.Fragile(r.Choice), r.Nodes)
-		if out.Proved != nil || decide.ProofOf(r.Choice) != nil {
+		out.Fragile = wire.NewProofWitness(r.Question.Datalog(), r.Choice.Fragile(), r.Nodes)
+		if out.Proved != nil || r.Choice.WholeProof() != nil {
 			out.CounterLimits = counter.Limits(r.Question.Datalog())
 		}
 		for _, rule := range r.Choice.OutOfReach {
@@ -154,7 +156,7 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 		out.Unresolved = new(wire.NewCounterexample(r.Question.Datalog(), run))
 	}
 	if r.Choice != nil && r.Kind == verify.Certified { // NewVerify knows only the verdict's bounds
-		covered := scope.Of(scope.Pass{Verdict: r.Verdict, Program: r.Question.Datalog(), Choice: r.Choice})
+		covered := summary.ScopeOf(summary.Pass{Verdict: r.Verdict, Program: r.Question.Datalog(), Choice: r.Choice})
 		out.NotCovered = covered.NotCovered
 		out.Cutoffs = covered.Cutoffs
 		out.Assumed = covered.Assumed

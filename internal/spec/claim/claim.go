@@ -13,6 +13,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/spec/counter"
+	"molly/internal/spec/extent"
 	"molly/internal/spec/implies"
 	"molly/verify"
 	"molly/verify/prove"
@@ -30,7 +31,7 @@ type Claim struct {
 	proved            bool
 	recovery          int // or prove.UnknownRecovery
 	failureFreeRounds int // see [prove.Result]
-	extent            Extent
+	extent            extent.Extent
 	timed             bool // its lemmas have a timing
 }
 
@@ -67,8 +68,8 @@ func Proved(p Problem, proof *prove.Result, part Part) *Claim {
 	c := newClaim(p, proof.Options, part)
 	c.model.Spec.EOT, c.model.Spec.EFF = 0, 0
 	c.proved, c.recovery, c.failureFreeRounds = true, proof.Recovery, proof.FailureFreeRounds
-	c.extent = ExtentOf(p.Program, proof)
-	c.timed = byLemmas(proof) && proof.Invariant.Abstraction.Timing != ""
+	c.extent = proof.Extent(p.Program)
+	c.timed = proof.ByLemmas() && proof.Invariant.Abstraction.Timing != ""
 	return c
 }
 
@@ -79,21 +80,10 @@ func OfProof(program *datalog.Program, proof *prove.Result, part Part) *Claim {
 	return Proved(Problem{program, asked}, proof, part)
 }
 
-// OfSafety returns the claim for [prove.Result.Safety], or nil if there is none.
-func OfSafety(program *datalog.Program, attempt *prove.Result) *Claim {
-	if attempt.Safety == nil {
-		return nil
-	}
-	proof := &prove.Result{Options: attempt.Options, FailureFreeRounds: attempt.FailureFreeRounds}
-	return OfProof(program, proof, Part{Properties: attempt.ProvedInvariants()})
-}
-
 // Certified returns the claim of a complete search under some bounds.
 func Certified(program *datalog.Program, o verify.Options, part Part) *Claim {
 	return newClaim(Problem{program, o.Spec}, prove.Options{Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes}, part)
 }
-
-func byLemmas(r *prove.Result) bool { return r.Invariant != nil && r.Invariant.Abstraction != nil }
 
 // IsProved reports whether the claim is about runs of any length.
 func (c *Claim) IsProved() bool { return c.proved }
@@ -108,7 +98,7 @@ func (c *Claim) Request() (prove.Options, Part) {
 }
 
 // Extent returns the failure model that a proof covers.
-func (c *Claim) Extent() Extent { return c.extent }
+func (c *Claim) Extent() extent.Extent { return c.extent }
 
 // Limits returns the constants that limit the counters, with the values that they had in the search.
 func (c *Claim) Limits() []string { return Override(counter.Limits(c.program), c.part.Constants) }

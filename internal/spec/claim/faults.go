@@ -2,11 +2,13 @@ package claim
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/spec/implies"
 	"molly/internal/spec/roles"
 )
 
@@ -42,4 +44,45 @@ func Faults(program *datalog.Program, spec failure.Spec) string {
 		}
 	}
 	return strings.Join(faults, "; ")
+}
+
+// AlsoCovered describes the faults that a proof covers although they were not requested.
+func (c *Claim) AlsoCovered() (list []string) {
+	asked, e := roles.Abbreviate(c.program, c.model.Spec), c.extent
+	describe := func(isNew bool, faults string) {
+		if isNew {
+			list = append(list, faults)
+		}
+	}
+	restricted := !implies.EmulatesLinks(asked) || asked.Lossy != ""
+	describe(e.AnyNetwork && restricted && SendsToOthers(c.program, c.model.Nodes),
+		"any loss, delay, duplication and reordering on all links")
+	describe(e.AnyRestarts, "any number of restarts"+OfNodes(asked.Crashable))
+	describe(e.AnyPauses && asked.Pauses != failure.Unlimited, "any number of pauses"+OfNodes(asked.Pausable))
+	describe(e.AnyCrashTime && asked.Crashes > 0 && (c.model.Settle || asked.CrashUntil > 0), "crashes at any time")
+	return list
+}
+
+// SendsToOthers reports whether a program can send a message from one node to another.
+func SendsToOthers(p *datalog.Program, nodes []string) bool {
+	return len(nodes) > 1 && slices.ContainsFunc(p.Rules, IsRemoteSend)
+}
+
+// IsRemoteSend reports whether a rule can send a message to another node than its own.
+func IsRemoteSend(r datalog.Rule) bool {
+	if r.Timing != datalog.Asynchronous {
+		return false
+	}
+	from, to := *r.Location, r.Head.Args[0].Term
+	sameVariable := from.Kind == datalog.Variable && to.Kind == datalog.Variable && from.Var == to.Var
+	sameConstant := from.Kind == datalog.Constant && to.Kind == datalog.Constant && from.Value == to.Value
+	return !sameVariable && !sameConstant
+}
+
+// OfNodes returns the words that restrict a kind of fault to some nodes, or "" for all.
+func OfNodes(nodes failure.NodeSet) string {
+	if nodes == "" {
+		return ""
+	}
+	return " of " + string(nodes)
 }

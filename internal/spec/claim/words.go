@@ -150,6 +150,22 @@ func (c *Claim) theorem(name string) string {
 	return fmt.Sprintf("%s is safe in every run, and %s after %s stop", name, recovers, c.Stopping())
 }
 
+// BeyondCaps describes the runs that the caps of a proof exclude, or returns "".
+func (c *Claim) BeyondCaps() string {
+	runs := fmt.Sprint("runs that exceed the cap ", c.model.Caps)
+	switch {
+	case len(c.model.Caps) == 0:
+		return ""
+	case c.recovery == 0:
+		return runs + ", and progress"
+	case c.recovery == prove.UnknownRecovery:
+		return runs + ", which takes a fault or a may input"
+	case c.program.Never == datalog.NoRelation:
+		return runs + " before faults stop"
+	}
+	return runs + " before faults stop or, for the never rules, at any time"
+}
+
 // InEveryRun states a proof of only safety or only progress. predicate is "is safe" or "recovers".
 func (c *Claim) InEveryRun(name, predicate string) string {
 	return fmt.Sprintf("%s%s %s in every run%s", UnderCaps(c.model.Caps), name, predicate, continued(", ", c.provisos()))

@@ -13,7 +13,6 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 	"molly/verify"
 )
 
@@ -24,7 +23,7 @@ func (s *Summary) givenBounds(v *verify.Verdict, err error) {
 		s.vacuousPass(v)
 		return
 	}
-	s.Add(scope.Obstacle, "the search stopped: %s", v.Reason)
+	s.Add(ObstacleRow, "the search stopped: %s", v.Reason)
 	if errors.Is(err, solver.ErrFailed) { // the size of the spec is not to blame
 		s.sampled(v.Simulated, decide.Coverage{})
 		s.advise("fix the command of --solver, or omit that flag to use the built-in solver", "")
@@ -32,10 +31,10 @@ func (s *Summary) givenBounds(v *verify.Verdict, err error) {
 	}
 	s.partial(v)
 	s.sampled(v.Simulated, decide.Coverage{})
-	s.largestRelation(scope.Obstacle, v.Simulated)
+	s.largestRelation(ObstacleRow, v.Simulated)
 	sampled := v.Simulated != nil && v.Simulated.Runs > 0 // Owed does not cover those runs
 	if v.Executions > 0 && v.Owed.Nothing() && !sampled {
-		s.Add(scope.Note, "%s had no violation, but all of these executions were vacuous",
+		s.Add(NoteRow, "%s had no violation, but all of these executions were vacuous",
 			numeral.Count(v.Executions, "execution"))
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
@@ -49,11 +48,11 @@ func (s *Summary) givenBounds(v *verify.Verdict, err error) {
 
 // chosenBounds records the searches under bounds that Molly has chosen, and its proofs of parts.
 func (s *Summary) chosenBounds(v *verify.Verdict, a *decide.Answer) {
-	coverage := decide.CoverageOf(a)
+	coverage := a.Coverage()
 	if v.Kind == verify.Certified {
 		s.certified(v)
 	} else {
-		s.Add(scope.Obstacle, "the exact search has no result: %s", v.Reason)
+		s.Add(ObstacleRow, "the exact search has no result: %s", v.Reason)
 		s.partial(v)
 	}
 	s.shallow(a)
@@ -62,20 +61,19 @@ func (s *Summary) chosenBounds(v *verify.Verdict, a *decide.Answer) {
 		s.noteOn(coverage.Results[i].Exact)
 	}
 	for _, q := range s.subject.Program.Claims() {
-		if w := decide.WitnessOf(a, q.Name); w != nil {
+		if w := a.WitnessOf(q.Name); w != nil {
 			s.row(q).set(Reached, " at time %d, in a random run", w.Time)
 			s.reachedIn(q.Name, s.subject.Run(w.Spec, w.Scenario))
 		}
 	}
-	s.safety = decide.SafetyClaimOf(a)
-	s.smallValues(a)
+	s.partlyProved(a.Theorems)
 	isSampled := func(q decide.Result) bool { return q.Strength == decide.Sampled }
 	cited := coverage.Witnesses != nil || slices.ContainsFunc(coverage.Results, isSampled)
 	if coverage.Rules > 0 || v.Simulated != nil || cited { // otherwise the runs add nothing to the exact search
 		s.sampled(&a.Simulated, coverage)
 	}
 	if a.Beyond != nil {
-		s.AddCommand(scope.Note, "the invariant is violated beyond the given bound:", s.witness(a.Beyond))
+		s.AddCommand(NoteRow, "the invariant is violated beyond the given bound:", s.witness(a.Beyond))
 	}
 	s.searchObstacle(v, a)
 }
@@ -179,7 +177,7 @@ func (s *Summary) vacuousPass(v *verify.Verdict) {
 	why := s.subject.Outcomes.DescribeVacuous(s.subject.Program)
 	trivial, all := s.subject.Program.TrivialInvariants()
 	if !all {
-		s.Add(scope.Vacuous, "%s, so the invariant holds trivially", why)
+		s.Add(VacuousRow, "%s, so the invariant holds trivially", why)
 		s.advise("lengthen the run (--eot), allow more faults (--eff, --crashes), or inspect the run:",
 			s.subject.Run(v.Spec, nil))
 		return
@@ -188,7 +186,7 @@ func (s *Summary) vacuousPass(v *verify.Verdict) {
 	if slices.ContainsFunc(trivial, func(q datalog.TrivialInvariant) bool { return q.Reason.Simultaneous }) {
 		untested = "values that are written in different rounds"
 	}
-	s.Add(scope.Vacuous, "%s. The result says nothing about %s.", why, untested)
+	s.Add(VacuousRow, "%s. The result says nothing about %s.", why, untested)
 	fix := "fix the rule at " + trivial[0].Reason.Pos.Short()
 	if hint := trivial[0].Reason.Hint(); hint != "" {
 		fix += ": " + hint
@@ -203,14 +201,14 @@ func (s *Summary) partial(v *verify.Verdict) {
 	}
 	so := v.Partial
 	s.safeFor(so.SafeUntil)
-	s.Add(scope.Details, "Evaluated %d of %d rounds in %.1f s; the final SAT query ran for %.1f s.",
+	s.Add(DetailsRow, "Evaluated %d of %d rounds in %.1f s; the final SAT query ran for %.1f s.",
 		so.Evaluated, v.Spec.EOT, so.Evaluation.Seconds(), so.Solving.Seconds())
 	var growing []string
 	for _, g := range so.Growing {
 		growing = append(growing, fmt.Sprintf("%s %d → %d", g.Relation, g.Before, g.After))
 	}
 	if growing != nil {
-		s.Add(scope.Obstacle, "possible tuples grew from time %d to %d: %s",
+		s.Add(ObstacleRow, "possible tuples grew from time %d to %d: %s",
 			so.Evaluated/2, so.Evaluated, strings.Join(growing, ", "))
 	}
 }
@@ -218,7 +216,7 @@ func (s *Summary) partial(v *verify.Verdict) {
 func (s *Summary) negationIgnored() {
 	s.headline(inconclusive, "negation ignored: no candidate faults from the lineage of %s violate its invariant",
 		s.subject.Name)
-	s.Add(scope.Obstacle, "premises under notin were assumed to hold, "+
+	s.Add(ObstacleRow, "premises under notin were assumed to hold, "+
 		"so faults that make a negated tuple appear may have been missed")
 	s.advise("for a complete search, use --negation exact", "")
 }
@@ -233,8 +231,8 @@ func (s *Summary) sampled(runs *verify.Simulated, coverage decide.Coverage) {
 	if coverage.Rules > 0 {
 		text += fmt.Sprintf(" fired %d of %s", coverage.Fired, numeral.Count(coverage.Rules, "rule"))
 	}
-	s.Add(scope.Sampled, "%s; they can miss rare bugs", text)
+	s.Add(SampledRow, "%s; they can miss rare bugs", text)
 	if coverage.Unguided != nil {
-		s.Add(scope.Sampled, "guided runs, which find deeper bugs, do not apply: %v", coverage.Unguided)
+		s.Add(SampledRow, "guided runs, which find deeper bugs, do not apply: %v", coverage.Unguided)
 	}
 }

@@ -3,7 +3,6 @@ package summary
 import (
 	"fmt"
 
-	"molly/internal/front/render/scope"
 	"molly/verify"
 )
 
@@ -12,16 +11,16 @@ func (s *Summary) stateDoubts(g verify.Grounds) {
 	if mistake := g.Doubts.Mistake(); mistake != nil {
 		s.withholdProofs()
 		s.weakHeadline(mistake.Reason())
-		s.AddCommand(scope.Next, fmt.Sprintf("resolve the warning, or if it is intended, add this comment to %s:", mistake.Place()), mistake.Comment)
+		s.AddCommand(NextRow, fmt.Sprintf("resolve the warning, or if it is intended, add this comment to %s:", mistake.Place()), mistake.Comment)
 	} else if vacuous := g.Doubt(); vacuous != nil {
-		s.AddCommand(scope.Next, fmt.Sprintf("if the invariant is meant to be vacuous, add this comment to %s:", vacuous.Place()), vacuous.Comment)
+		s.AddCommand(NextRow, fmt.Sprintf("if the invariant is meant to be vacuous, add this comment to %s:", vacuous.Place()), vacuous.Comment)
 	}
 }
 
 // withholdProofs removes the statements that someone could cite, and the advice on further searches. They are about a spec
 // that may not be the intended one.
 func (s *Summary) withholdProofs() {
-	s.Remove(scope.Proved, scope.Bounded, scope.Recovery, scope.Next)
+	s.Remove(ProvedRow, CertifiedRow, RecoveryRow, NextRow)
 	for i := range s.Properties {
 		if s.Properties[i].Label == Proved {
 			s.Properties[i].set(NoViolation, " in the spec as written")

@@ -8,7 +8,6 @@ import (
 	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 	"molly/internal/spec/claim"
 	"molly/verify"
 )
@@ -76,15 +75,15 @@ func (s *Summary) acceptBounds(certified *claim.Claim) {
 	if command != "" {
 		text += "; to accept these bounds, run:"
 	}
-	s.AddCommand(scope.Bounded, text, command)
+	s.AddCommand(CertifiedRow, text, command)
 }
 
 // whyNoPass is [verify.Verdict.Inconclusive] in plainer words. a may be nil.
 func (s *Summary) whyNoPass(v *verify.Verdict, a *decide.Answer) string {
 	switch {
-	case a == nil || v.Insufficient == "" || decide.ShortfallOf(a) != decide.TooShort:
+	case a == nil || v.Insufficient == "" || a.Shortfall() != decide.TooShort:
 		return v.Inconclusive()
-	case !decide.CoverageOf(a).SafetyFurther:
+	case !a.Coverage().SafetyFurther:
 		return "the exact search is too short to reach every claim"
 	case s.hasProgress(): // the search for safety may well cover the witnesses
 		return "the search for progress does not reach every claim"
@@ -95,7 +94,7 @@ func (s *Summary) whyNoPass(v *verify.Verdict, a *decide.Answer) string {
 // leastUnproved returns the rounds for which every never invariant without a proof is certified.
 func leastUnproved(a *decide.Answer) int {
 	least := math.MaxInt
-	for _, r := range decide.CoverageOf(a).Results {
+	for _, r := range a.Coverage().Results {
 		if r.Strength != decide.Proved && slices.Contains(decide.NeverNames(a.Asked.Program), r.Name) {
 			least = min(least, r.Bounds.EOT)
 		}

@@ -9,7 +9,6 @@ import (
 
 	"molly/datalog"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 	"molly/internal/spec/claim"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/obstacle"
@@ -19,18 +18,18 @@ import (
 
 // proofObstacle names the obstacles. That of the whole attempt can be about some growing relations. Those of all
 // further searches but the first get the topic rest.
-func (s *Summary) proofObstacle(o obstacle.Set, growing []string, rest scope.Topic) {
+func (s *Summary) proofObstacle(o obstacle.Set, growing []string, rest Topic) {
 	switch {
 	case o.RefusesTimes():
 		// The exact search blames the first rule that stores a time, although lemmas may support it.
-		s.Add(scope.Obstacle, "there is no proof: the times of this spec need lemmas, but %v", o.Lemmas)
-		s.Add(scope.Details, "The exact search for a proof gave up, because %v%s", o.Proof, s.origin(growing))
+		s.Add(ObstacleRow, "there is no proof: the times of this spec need lemmas, but %v", o.Lemmas)
+		s.Add(DetailsRow, "The exact search for a proof gave up, because %v%s", o.Proof, s.origin(growing))
 		o.Lemmas, o.Ranks = nil, nil
 	case o.Proof != nil:
-		s.Add(scope.Obstacle, "there is no proof: %v%s", o.Proof, s.origin(growing))
+		s.Add(ObstacleRow, "there is no proof: %v%s", o.Proof, s.origin(growing))
 	}
 	const lemmasFail = "the search for lemmas gave up"
-	topic := scope.Obstacle
+	topic := ObstacleRow
 	add := func(failure string, why *obstacle.Obstacle) {
 		if why != nil {
 			s.Add(topic, "%s, because %v", failure, why)
@@ -67,38 +66,38 @@ func (s *Summary) origin(growing []string) (aside string) {
 // searchObstacle explains an answer of verify that has no proof. Its advice changes nothing in the spec.
 func (s *Summary) searchObstacle(v *verify.Verdict, a *decide.Answer) {
 	if a.Unresolved != nil {
-		s.Add(scope.Obstacle, "the violation could be followed only until time %d: %s",
+		s.Add(ObstacleRow, "the violation could be followed only until time %d: %s",
 			a.Lasts, decide.DescribeLimit(a.Limit))
-	} else if limit := decide.UnstatedLimit(a); limit != nil && limit.Kind != obstacle.EffortUsed {
-		s.Add(scope.Obstacle, "the exact search stopped here: %v", limit)
+	} else if limit := a.UnstatedLimit(); limit != nil && limit.Kind != obstacle.EffortUsed {
+		s.Add(ObstacleRow, "the exact search stopped here: %v", limit)
 	}
-	o := decide.UnstatedObstacles(a)
+	o := a.UnstatedObstacles()
 	if !a.Asked.Spec.Async {
 		o.Steps = nil // that search is only for asynchronous networks, so nothing in the spec is to blame
 	}
 	// The result of a large spec must fit a screen.
-	s.proofObstacle(o, decide.Growing(a), scope.Details)
+	s.proofObstacle(o, a.Growing, DetailsRow)
 	if v.Kind != verify.Certified || decide.TooLarge(a.Limit) {
-		s.largestRelation(scope.Obstacle, v.Simulated)
+		s.largestRelation(ObstacleRow, v.Simulated)
 	} else {
-		s.largestRelation(scope.Details, v.Simulated)
+		s.largestRelation(DetailsRow, v.Simulated)
 	}
 	s.adviseAfterSearch(a)
 }
 
 // adviseAfterSearch lists the next steps after verify. More effort repeats every search, so it comes last.
 func (s *Summary) adviseAfterSearch(a *decide.Answer) {
-	coverage, starved := decide.CoverageOf(a), a.SuggestedEffort > a.Effort
+	coverage, starved := a.Coverage(), a.SuggestedEffort > a.Effort
 	furtherEffort := fmt.Sprint("to search further, use --effort ", a.SuggestedEffort)
 	if starved && a.Unresolved != nil {
 		s.advise(furtherEffort, "")
 		return
 	}
-	if s.adviseOnLateInputs(decide.UnstatedObstacles(a).Lemmas) {
+	if s.adviseOnLateInputs(a.UnstatedObstacles().Lemmas) {
 		return // no search can prove such a property
 	}
 	if closest := coverage.Closest; closest != nil {
-		s.advise(closestStep(closest, coverage), s.subject.Prove(decide.ScopeClaimOf(a, closest)))
+		s.advise(closestStep(closest, a), s.subject.Prove(closest.Claim))
 	}
 	switch {
 	case starved && !coverage.Outgrown:
@@ -111,15 +110,12 @@ func (s *Summary) adviseAfterSearch(a *decide.Answer) {
 }
 
 // closestStep introduces the command for an unfinished proof.
-func closestStep(closest *decide.Scope, coverage decide.Coverage) string {
-	limited := closest.Constants != nil || closest.Roles != nil || len(closest.Proof.Options.Caps) > 0
-	follows := func(proved *decide.Scope) bool {
-		return proved != nil && slices.Equal(proved.Properties, closest.Properties)
-	}
+func closestStep(closest *decide.Theorem, a *decide.Answer) string {
+	follows := func(proved *decide.Theorem) bool { return proved.Smaller && proved.Goal == closest.Goal }
 	switch {
-	case !limited:
+	case !closest.Smaller:
 		return "the proof needs more work; to give it all the time, run:"
-	case follows(coverage.Scope), follows(coverage.Recovery):
+	case slices.ContainsFunc(a.Theorems, follows):
 		return "to try the next larger scope, run:"
 	}
 	return "to try a proof for small values, run:"
@@ -136,7 +132,7 @@ func (s *Summary) adviseOnLateInputs(lemmas *obstacle.Obstacle) (advised bool) {
 }
 
 // largestRelation names the relation whose size may have kept a spec from a result. runs may be nil.
-func (s *Summary) largestRelation(topic scope.Topic, runs *verify.Simulated) {
+func (s *Summary) largestRelation(topic Topic, runs *verify.Simulated) {
 	if runs == nil || runs.Growing == "" {
 		return
 	}

@@ -9,19 +9,18 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
-	"molly/internal/spec/claim"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
 // wholeProof records a proof of every property. noPass is why it does not count as a pass, or "".
-func (s *Summary) wholeProof(r *prove.Result, c *claim.Claim, noPass string) {
+func (s *Summary) wholeProof(t *decide.Theorem, noPass string) {
+	r, c := t.Proof, t.Claim
 	s.isProved = true
-	s.provedProperties(r, c, r.Properties)
-	s.recovery(r, c)
-	s.Add(scope.Details, "%s", Size(r))
+	s.provedProperties(t)
+	s.recovery(t)
+	s.Add(DetailsRow, "%s", Size(r))
 	if s.weakHeadline(noPass) {
 		return
 	}
@@ -32,9 +31,10 @@ func (s *Summary) wholeProof(r *prove.Result, c *claim.Claim, noPass string) {
 	s.headline(keyword, "%s", c.Sentence(s.subject.Name))
 }
 
-// provedProperties records some properties that a proof decides.
-func (s *Summary) provedProperties(r *prove.Result, c *claim.Claim, properties []prove.Property) {
-	for _, q := range properties {
+// provedProperties records the properties that a theorem decides.
+func (s *Summary) provedProperties(t *decide.Theorem) {
+	r, c := t.Proof, t.Claim
+	for _, q := range t.Decided {
 		row := s.row(q.Property)
 		switch {
 		case q.Kind == datalog.SometimesProperty && q.Reached:
@@ -64,7 +64,7 @@ func (s *Summary) provedProperties(r *prove.Result, c *claim.Claim, properties [
 		}
 		if q.Slowest != nil {
 			longest := fmt.Sprintf("%q lasts %s in this run:", q.Name, numeral.Count(q.Within, "round"))
-			s.AddCommand(scope.Details, longest, s.witness(q.Slowest))
+			s.AddCommand(DetailsRow, longest, s.witness(q.Slowest))
 		}
 	}
 }
@@ -96,21 +96,9 @@ func (s *Summary) adviseOnEmptyWait(id datalog.RelID) {
 	s.advise(fmt.Sprintf("if %s should stay empty, state that instead of transient: never(%[1]q) :- %[1]s(%s);", r.Name, columns), "")
 }
 
-// provedProgress records a proof of only the progress properties of the spec as written.
-func (s *Summary) provedProgress(r *prove.Result, c *claim.Claim) {
-	s.progress = c
-	_, part := c.Request()
-	s.provedProperties(r, c, slices.DeleteFunc(slices.Clone(r.Properties), func(q prove.Property) bool {
-		return !slices.Contains(part.Properties, q.Name)
-	}))
-	s.recovery(r, c)
-	if command := s.subject.Prove(c); command != "" {
-		s.AddCommand(scope.Details, "To repeat the proof of progress:", command)
-	}
-}
-
 // recovery states the recovery time of a proof.
-func (s *Summary) recovery(r *prove.Result, c *claim.Claim) {
+func (s *Summary) recovery(t *decide.Theorem) {
+	r, c := t.Proof, t.Claim
 	text := fmt.Sprintf("progress holds from %s after %s stop", numeral.Count(r.Recovery, "round"), c.Stopping())
 	switch {
 	case r.Recovery == 0:
@@ -121,9 +109,9 @@ func (s *Summary) recovery(r *prove.Result, c *claim.Claim) {
 		text += "; that is an upper bound, and less may be enough"
 	default:
 		text += "; that is the least possible"
-		s.AddCommand(scope.Details, "This run ends one round before it recovers:", s.witness(r.Witness))
+		s.AddCommand(DetailsRow, "This run ends one round before it recovers:", s.witness(r.Witness))
 	}
-	s.Add(scope.Recovery, "%s", text)
+	s.Add(RecoveryRow, "%s", text)
 }
 
 // Size describes the system that a search has decided.
@@ -134,7 +122,7 @@ func Size(r *prove.Result) string {
 		return bits
 	case inv.Interleaved:
 		return numeral.Count(inv.States, "state") + " of interleaved steps"
-	case decide.ByLemmas(r):
+	case r.ByLemmas():
 		return numeral.Count(len(inv.Abstraction.Tuples), "tuple") + ", " + numeral.Count(len(inv.Clauses), "lemma")
 	case inv.States == 0:
 		return bits + ", " + numeral.Count(len(inv.Clauses), "invariant clause")
@@ -146,35 +134,25 @@ func Size(r *prove.Result) string {
 
 // failedProof records what prove has learned without a verdict.
 func (s *Summary) failedProof(r *prove.Result) {
-	s.safety = claim.OfSafety(s.subject.Program, r)
-	s.provedProperties(r, s.safety, r.Safety)
+	s.partlyProved(decide.PartsProved(s.subject.Program, r))
 	s.safeFor(r.Searched)
-	if part := r.OnlyProgress; part != nil {
-		s.provedProgress(part, claim.OfProof(s.subject.Program, part, claim.Part{Properties: namesOf(part.Properties)}))
-	} else if r.Recovery > 0 {
-		s.Add(scope.Recovery, "the recovery time, if there is one, is at least %s", numeral.Count(r.Recovery, "round"))
+	if r.OnlyProgress == nil && r.Recovery > 0 {
+		s.Add(RecoveryRow, "the recovery time, if there is one, is at least %s", numeral.Count(r.Recovery, "round"))
 	}
 	s.unknownHeadline(r.Witness != nil)
 	if s.safety != nil && s.safety.CutShort() != "" {
-		s.Add(scope.Note, "%s", s.safety.CutShort())
+		s.Add(NoteRow, "%s", s.safety.CutShort())
 	}
 	if w := r.Witness; w != nil {
-		s.AddCommand(scope.Note, "this run violates the invariant, but a longer one may recover:", s.witness(w))
+		s.AddCommand(NoteRow, "this run violates the invariant, but a longer one may recover:", s.witness(w))
 	}
 	if r.Latches > 0 {
-		s.Add(scope.Details, "%s", Size(r))
+		s.Add(DetailsRow, "%s", Size(r))
 	}
 	obstacles := decide.ObstaclesOf(r)
 	obstacles.Proof = obstacle.OrStated(obstacles.Proof, r.Reason)
-	s.proofObstacle(obstacles, r.Growing, scope.Obstacle)
+	s.proofObstacle(obstacles, r.Growing, ObstacleRow)
 	s.adviseAfterProof(r)
-}
-
-func namesOf(properties []prove.Property) (names []string) {
-	for _, q := range properties {
-		names = append(names, q.Name)
-	}
-	return names
 }
 
 // beyondModel notes a violation, unless it is nil, that takes a wider failure model than the requested one.
@@ -183,9 +161,9 @@ func (s *Summary) beyondModel(asked failure.Spec, w *prove.Witness) {
 		return
 	}
 	if command := s.witness(w); command != "" {
-		s.AddCommand(scope.Note, Fragile(asked, w)+":", command)
+		s.AddCommand(NoteRow, Fragile(asked, w)+":", command)
 	} else {
-		s.Add(scope.Note, "%s. Under %v, the scenario is %v.", Fragile(asked, w), w.Spec, w.Scenario)
+		s.Add(NoteRow, "%s. Under %v, the scenario is %v.", Fragile(asked, w), w.Spec, w.Scenario)
 	}
 }
 

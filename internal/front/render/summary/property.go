@@ -7,7 +7,6 @@ import (
 	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 	"molly/verify"
 )
 
@@ -103,9 +102,9 @@ func (s *Summary) safeFor(rounds int) {
 
 // reachedIn records the command that runs the witness of a claim. Without invariants, that is the main result.
 func (s *Summary) reachedIn(name, command string) {
-	topic := scope.Details
+	topic := DetailsRow
 	if s.subject.Program.OnlyClaims() {
-		topic = scope.Witness
+		topic = WitnessRow
 	}
 	if command != "" {
 		s.AddCommand(topic, fmt.Sprintf("%q is reached in this run:", name), command)
@@ -114,7 +113,7 @@ func (s *Summary) reachedIn(name, command string) {
 
 // separately notes a never rule that no single run comes close to violating.
 func (s *Summary) separately(name, note string) {
-	s.Add(scope.Note, "%q: %s", name, decide.PlainNote(note))
+	s.Add(NoteRow, "%q: %s", name, decide.PlainNote(note))
 }
 
 // count returns how many properties of a kind there are, and how many of those are proved.

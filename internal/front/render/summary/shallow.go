@@ -8,7 +8,6 @@ import (
 	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 )
 
 // unfired is a group of rules that cannot fire in the same searches.
@@ -21,16 +20,16 @@ type unfired struct {
 // unfiredRules groups the rules that cannot fire under the chosen bounds. If safety is checked further
 // than those, each group names its search.
 func unfiredRules(a *decide.Answer) []unfired {
-	if a.OutOfReach == nil || decide.ProofOf(a) != nil {
+	if a.OutOfReach == nil || a.WholeProof() != nil {
 		return nil
 	}
-	coverage := decide.CoverageOf(a)
+	coverage := a.Coverage()
 	everywhere := unfired{runs: "such short runs", search: "the exact search"}
 	if coverage.SafetyFurther {
 		everywhere = unfired{runs: "any finished search", search: "any finished search"}
 	}
 	progress := unfired{search: "the search for progress"}
-	progress.runs = fmt.Sprintf("%s (%s)", progress.search, roundsAndFaults(decide.Largest(a).Spec))
+	progress.runs = fmt.Sprintf("%s (%s)", progress.search, roundsAndFaults(a.Largest().Spec))
 	for _, r := range a.OutOfReach {
 		group := &everywhere
 		if slices.Contains(coverage.OnlyInProgress, r) {
@@ -48,10 +47,10 @@ func nameOfRule(p *datalog.Program, r *datalog.Rule) string {
 // shallow records the rules that cannot fire under the chosen bounds.
 func (s *Summary) shallow(a *decide.Answer) {
 	for _, text := range shallowStatements(a) {
-		s.Add(scope.Shallow, "%s", text)
+		s.Add(ShallowRow, "%s", text)
 	}
 	for _, g := range unfiredRules(a) {
-		s.Add(scope.Details, "These rules cannot fire in %s: %s", g.search, strings.Join(g.rules, ", "))
+		s.Add(DetailsRow, "These rules cannot fire in %s: %s", g.search, strings.Join(g.rules, ", "))
 	}
 }
 
@@ -59,7 +58,7 @@ func (s *Summary) shallow(a *decide.Answer) {
 func Shallow(a *decide.Answer) string { return strings.Join(shallowStatements(a), "; ") }
 
 func shallowStatements(a *decide.Answer) (list []string) {
-	unfinished := decide.CoverageOf(a).Unfinished
+	unfinished := a.Coverage().Unfinished
 	noun := "rule"
 	for _, g := range unfiredRules(a) {
 		count := numeral.Count(len(g.rules), noun)
@@ -86,6 +85,6 @@ func (s *Summary) AddDeadRules(rules []*datalog.Rule) {
 		names = append(names, nameOfRule(s.subject.Program, r))
 	}
 	if names != nil {
-		s.Add(scope.Note, "%s cannot fire in any covered run: %s", numeral.Count(len(names), "rule"), strings.Join(names, ", "))
+		s.Add(NoteRow, "%s cannot fire in any covered run: %s", numeral.Count(len(names), "rule"), strings.Join(names, ", "))
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 	"molly/internal/spec/claim"
 	"molly/internal/spec/roles"
 	"molly/verify"
@@ -26,7 +25,7 @@ type Summary struct {
 	// The first line. Scripts read the keyword, such as "certified" or "certified, but vacuously".
 	Keyword, Sentence string
 	Properties        []Property
-	scope.Scope
+	Scope
 
 	subject  Subject
 	isProved bool // every property has a proof
@@ -50,18 +49,18 @@ type Subject struct {
 func (s *Summary) FirstLine() string { return s.Keyword + ": " + s.Sentence }
 
 // Covered returns the rows that state what the result covers.
-func (s *Summary) Covered() []scope.Row {
-	return s.Rows(scope.Model, scope.Faults, scope.Inputs, scope.Assumption, scope.Exclusion,
-		scope.Recovery, scope.Proved, scope.Bounded, scope.Shallow, scope.Sampled)
+func (s *Summary) Covered() []Row {
+	return s.Rows(ModelRow, FaultsRow, InputsRow, AssumedRow, ExcludedRow,
+		RecoveryRow, ProvedRow, CertifiedRow, ShallowRow, SampledRow)
 }
 
 // Remarks returns the rows that follow the properties.
-func (s *Summary) Remarks() []scope.Row {
-	return s.Rows(scope.Witness, scope.Vacuous, scope.Note, scope.Obstacle, scope.Next)
+func (s *Summary) Remarks() []Row {
+	return s.Rows(WitnessRow, VacuousRow, NoteRow, ObstacleRow, NextRow)
 }
 
 // Details returns the row that appears only on request.
-func (s *Summary) Details() []scope.Row { return s.Rows(scope.Details) }
+func (s *Summary) Details() []Row { return s.Rows(DetailsRow) }
 
 func newSummary(subject Subject) *Summary {
 	if subject.Run == nil {
@@ -75,30 +74,29 @@ func newSummary(subject Subject) *Summary {
 
 // OfVerdict summarizes a verdict of verify. a is nil under given bounds, and err is what ended the search early.
 func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) *Summary {
-	if a != nil && decide.ProofOf(a) == nil && v.UnderItsBounds().Grade() == verify.GradePass {
-		largest := *decide.Largest(a) // the caller may have asked for smaller bounds; see [decide.Options.Modest]
+	if a != nil && a.WholeProof() == nil && v.UnderItsBounds().Grade() == verify.GradePass {
+		largest := *a.Largest() // the caller may have asked for smaller bounds; see [decide.Options.Modest]
 		largest.Unproved = v.Unproved
 		v = &largest
 	}
 	s := newSummary(subject)
-	s.Scope = scope.Of(scope.Pass{
+	s.Scope = ScopeOf(Pass{
 		Verdict: v, Program: subject.Program, Choice: a, Outcomes: subject.Outcomes,
 		Replay: func(faults failure.Scenario) string { return s.subject.Run(v.Spec, faults) },
 	})
 	s.Grade = v.Grade()
-	switch proof := decide.ProofOf(a); {
-	case proof != nil:
-		s.wholeProof(proof, decide.ClaimOf(a), v.Inconclusive())
+	switch whole := a.Whole(); {
+	case whole != nil:
+		s.wholeProof(whole, v.Inconclusive())
 		s.AddDeadRules(a.OutOfReach)
-		for i, reason := range a.Vacuity {
-			at := decide.VacuityPosition(a, i)
-			isInRow := func(q Property) bool { return q.Label == Vacuous && at.IsValid() && q.cause == at }
+		for _, reason := range a.Vacuity {
+			isInRow := func(q Property) bool { return q.Label == Vacuous && reason.Pos.IsValid() && q.cause == reason.Pos }
 			if !slices.ContainsFunc(s.Properties, isInRow) {
-				s.Add(scope.Vacuous, "%s", reason)
+				s.Add(VacuousRow, "%s", reason.Text)
 			}
 		}
-		if decide.RecoveryUnfinished(a) {
-			s.advise("to search longer for the recovery time:", s.subject.Prove(decide.ClaimOf(a)))
+		if a.RecoveryUnfinished {
+			s.advise("to search longer for the recovery time:", s.subject.Prove(whole.Claim))
 		}
 	case a != nil:
 		s.chosenBounds(v, a)
@@ -110,7 +108,7 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 		s.boundedHeadline(v, nil)
 	}
 	if a != nil {
-		s.beyondModel(a.Asked.Spec, decide.Fragile(a))
+		s.beyondModel(a.Asked.Spec, a.Fragile())
 	}
 	s.stateDoubts(v.Grounds())
 	s.qualifyPass()
@@ -120,10 +118,11 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 // OfProof summarizes a result of prove.
 func OfProof(subject Subject, r *prove.Result) *Summary {
 	s := newSummary(subject)
-	s.Scope = scope.OfProof(subject.Program, r)
+	whole := decide.Stated(subject.Program, r)
+	s.Scope = ScopeOfProof(subject.Program, whole)
 	s.Grade = r.Grade()
 	if r.Verdict == prove.Proved {
-		s.wholeProof(r, claim.OfProof(subject.Program, r, claim.Part{}), r.Inconclusive())
+		s.wholeProof(whole, r.Inconclusive())
 	} else {
 		s.failedProof(r)
 	}
@@ -138,21 +137,21 @@ func (s *Summary) qualifyPass() {
 	if !s.Grade.Passes() {
 		return
 	}
-	if slices.ContainsFunc(s.NotCovered, scope.HasToleranceRow) {
+	if slices.ContainsFunc(s.NotCovered, HasToleranceRow) {
 		s.advise("to try the faults that are not covered, use molly tolerance", "")
 	}
 	// Half of the votes is a quorum for an odd number of nodes, so the sizes include an even one.
 	if role := roles.Voters(s.subject.Program); role != "" && s.isProved && !s.subject.HasSizes {
-		s.Add(scope.Next, "to check other numbers of nodes, add --sizes %s=3,4,5,7", role)
+		s.Add(NextRow, "to check other numbers of nodes, add --sizes %s=3,4,5,7", role)
 	}
 }
 
 // advise adds a next step. Only the first is prominent.
 func (s *Summary) advise(step, command string) {
-	if s.Rows(scope.Next) == nil {
-		s.AddCommand(scope.Next, step, command)
+	if s.Rows(NextRow) == nil {
+		s.AddCommand(NextRow, step, command)
 	} else {
-		s.AddCommand(scope.Details, step, command)
+		s.AddCommand(DetailsRow, step, command)
 	}
 }
 

@@ -14,7 +14,6 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
@@ -120,12 +119,9 @@ func TestAProofForSmallValuesIsNotLabelledProved(t *testing.T) {
 		return fmt.Sprint("prove ", part.Constants)
 	}
 	s := newSummary(subject)
-	small := &decide.Scope{
-		Constants:  []string{"Max=3"},
-		Proof:      &prove.Result{Options: prove.Options{Caps: prove.Caps{"term": 2}}},
-		Properties: []string{"negative", "grows"},
-	}
-	s.provedWithin(small, claim.OfProof(subject.Program, small.Proof, small.Part()), false)
+	part := claim.Part{Constants: []string{"Max=3"}, Properties: []string{"negative", "grows"}}
+	proof := &prove.Result{Options: prove.Options{Caps: prove.Caps{"term": 2}}}
+	s.provedWithin(&decide.Theorem{Goal: decide.Safety, Part: part, Proof: proof, Claim: claim.OfProof(subject.Program, proof, part)})
 	const want = `negative = undecided as written; proved for small values
 too large = undecided
 low = undecided
@@ -133,11 +129,11 @@ grows = reached in the proof for small values`
 	if got := results(s); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	statement := scope.Statement{
+	statement := Statement{
 		Text:    "safety in runs of any length, with Max=3, the cap term=2; larger values can have a bug",
 		Command: "prove [Max=3]",
 	}
-	if got := s.Rows(scope.Proved); len(got) != 1 || got[0].Statements[0] != statement {
+	if got := s.Rows(ProvedRow); len(got) != 1 || got[0].Statements[0] != statement {
 		t.Errorf("the rows of the proof are %q, want %q", got, statement)
 	}
 }
@@ -162,7 +158,7 @@ func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
 func TestOnlyATimeoutIsAnsweredWithALongerOne(t *testing.T) {
 	v := &verify.Verdict{Kind: verify.Unknown, Reason: "stopped", Spec: failure.Spec{EOT: 4, EFF: 2}}
 	for cause, want := range map[error]bool{context.DeadlineExceeded: true, errors.New("too large"): false} {
-		next := fmt.Sprint(OfVerdict(subjectOf(t, terms), v, nil, cause).Rows(scope.Next))
+		next := fmt.Sprint(OfVerdict(subjectOf(t, terms), v, nil, cause).Rows(NextRow))
 		if strings.Contains(next, "--timeout") != want {
 			t.Errorf("after %q, the next step is %s", cause, next)
 		}

@@ -27,8 +27,8 @@ import (
 	"molly/verify"
 )
 
-// Claim is the statement of a proof. It always includes that no rule overflows or aborts, and that never is empty.
-type Claim struct {
+// Statement is what a proof asserts. It always includes that no rule overflows or aborts, and that never is empty.
+type Statement struct {
 	Program *datalog.Program
 	// Options returns the verification problem under some bounds.
 	Options func(eot, eff int) verify.Options
@@ -50,13 +50,15 @@ type Claim struct {
 	System func() *System
 }
 
-// The values of [Claim.Recovery] that are no time.
+// The values of [Statement.Recovery] that are no time.
 const (
 	Eventually = failure.Unlimited // every run recovers
 	OnlySafety = -1                // the claim omits the progress properties
 )
 
-func (c *Claim) hasRecoveryTime() bool { return c.Recovery != Eventually && c.Recovery != OnlySafety }
+func (c *Statement) hasRecoveryTime() bool {
+	return c.Recovery != Eventually && c.Recovery != OnlySafety
+}
 
 // Counts has the amount of testing that a proof has passed.
 type Counts struct {
@@ -106,7 +108,7 @@ const (
 
 // validation is the state of one call of [Check].
 type validation struct {
-	Claim
+	Statement
 	Result
 	simulators map[shape]*random.Simulator
 	limit      error // the latest one that has ended a phase
@@ -114,11 +116,11 @@ type validation struct {
 
 // Check validates a proof that has taken some work. It is deterministic, because it has its own budget and ignores
 // the end of the context.
-func Check(ctx context.Context, c Claim, proving meter.Work) Result {
+func Check(ctx context.Context, c Statement, proving meter.Work) Result {
 	ctx, end := worktrace.Begin(context.WithoutCancel(ctx), "validation")
 	defer end()
 	defer meter.KeepTurn(ctx)() // other searches would only repeat the answer
-	v, budget := &validation{Claim: c, simulators: map[shape]*random.Simulator{}}, budgetFor(proving)
+	v, budget := &validation{Statement: c, simulators: map[shape]*random.Simulator{}}, budgetFor(proving)
 	for _, phase := range []struct {
 		run  func(context.Context)
 		work meter.Work

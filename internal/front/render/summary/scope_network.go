@@ -1,4 +1,4 @@
-package scope
+package summary
 
 import (
 	"slices"
@@ -65,6 +65,6 @@ func (s *Scope) queueAssumptions(program *datalog.Program, spec failure.Spec) {
 	hasProgress := program.Transients != nil || program.HasInvariant() || program.JudgesPersistence()
 	if hasProgress && program.Starving() != datalog.NoRelation {
 		s.Assumed = append(s.Assumed, "from EFF on, no queue starves a message.")
-		s.Add(Assumption, "for progress: once faults stop, no queue starves a message.")
+		s.Add(AssumedRow, "for progress: once faults stop, no queue starves a message.")
 	}
 }

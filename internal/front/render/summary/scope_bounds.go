@@ -1,4 +1,4 @@
-package scope
+package summary
 
 import (
 	"slices"
@@ -30,54 +30,48 @@ const longerRuns = "longer runs"
 
 // ProveLongerRuns adds the theorem of a further search to the scope of a verdict under given bounds.
 func (s *Scope) ProveLongerRuns(theorem string) {
-	s.statements[Exclusion] = slices.DeleteFunc(s.statements[Exclusion], func(excluded Statement) bool {
+	s.statements[ExcludedRow] = slices.DeleteFunc(s.statements[ExcludedRow], func(excluded Statement) bool {
 		return excluded.Text == longerRuns
 	})
-	s.Add(Proved, "%s", theorem)
+	s.Add(ProvedRow, "%s", theorem)
 }
 
-// Of returns the scope of a verdict: that of its proof if it has one, or else that of its bounds.
-func Of(r Pass) Scope {
-	if proof := decide.ProofOf(r.Choice); proof != nil {
-		s := OfProof(r.Program, proof)
-		if !r.Unseen.Nothing() && proof.Recovery > 0 {
-			s.Add(Note, "pre and post can be violated until recovery. %s", everyTimeHint)
+// ScopeOf returns the scope of a verdict: that of its proof if it has one, or else that of its bounds.
+func ScopeOf(r Pass) Scope {
+	if whole := r.Choice.Whole(); whole != nil {
+		s := ScopeOfProof(r.Program, whole)
+		if !r.Unseen.Nothing() && whole.Proof.Recovery > 0 {
+			s.Add(NoteRow, "pre and post can be violated until recovery. %s", everyTimeHint)
 		}
 		return s
 	}
 	if r.Choice != nil && r.Choice.Asked.OpenEFF && r.Kind != verify.Certified { // its bounds are arbitrary
 		o := prove.Options{Spec: r.Choice.Asked.Spec, Nodes: r.Nodes, Outcomes: r.Outcomes, Settle: r.Choice.Settled}
-		return OfProof(r.Program, &prove.Result{Options: o})
+		return ScopeOfProof(r.Program, decide.Conjecture(r.Program, o))
 	}
 	var s Scope
 	spec := roles.Abbreviate(r.Program, r.Spec)
 	s.model(r.Program, r.Nodes, &spec, r.Outcomes)
-	s.Add(Faults, "%s", roles.RangesIn(spec.DescribeOn(r.Nodes), spec))
-	if isPartlyProved(r.Choice) {
-		s.Add(Exclusion, "longer runs, except as proved below")
+	s.Add(FaultsRow, "%s", roles.RangesIn(spec.DescribeOn(r.Nodes), spec))
+	if r.Choice != nil && r.Choice.Theorems != nil {
+		s.Add(ExcludedRow, "longer runs, except as proved below")
 	} else {
-		s.Add(Exclusion, longerRuns)
+		s.Add(ExcludedRow, longerRuns)
 	}
 	s.boundedLimits(r.Program, r.Spec, r.Nodes, r.Choice != nil && r.Choice.Settled)
-	if progress := decide.CoverageOf(r.Choice).Recovery; progress == nil || len(progress.Proof.Options.Caps) > 0 {
+	if progress := r.Choice.Theorem(decide.Progress); progress == nil || progress.Smaller {
 		s.lateTuples(r.Program, r.Spec) // a proof without caps covers them
 	}
-	s.Add(Details, "%s", r.DescribeSize())
-	s.Add(Details, "%s", verify.DescribeJudged(r.Program, r.Spec.EOT))
+	s.Add(DetailsRow, "%s", r.DescribeSize())
+	s.Add(DetailsRow, "%s", verify.DescribeJudged(r.Program, r.Spec.EOT))
 	if r.Kind == verify.Certified {
 		s.vacuity(r)
 	}
 	return s
 }
 
-// isPartlyProved reports whether an answer, which may be nil, has a proof of some properties or for small values.
-func isPartlyProved(a *decide.Answer) bool {
-	coverage := decide.CoverageOf(a)
-	return a != nil && (a.Safe != nil || coverage.Scope != nil || coverage.Recovery != nil)
-}
-
-// Limits returns only the assumptions and exclusions of a pass under given bounds.
-func Limits(program *datalog.Program, spec failure.Spec, nodes []string) Scope {
+// LimitsOf returns only the assumptions and exclusions of a pass under given bounds.
+func LimitsOf(program *datalog.Program, spec failure.Spec, nodes []string) Scope {
 	var s Scope
 	s.boundedLimits(program, spec, nodes, false)
 	s.lateTuples(program, spec)
@@ -99,7 +93,7 @@ func (s *Scope) boundedLimits(program *datalog.Program, spec failure.Spec, nodes
 
 func (s *Scope) lateTuples(program *datalog.Program, spec failure.Spec) {
 	for _, tuples := range tolerance.LateTuples(program, spec) {
-		s.Add(Exclusion, "%s", tuples)
+		s.Add(ExcludedRow, "%s", tuples)
 	}
 }
 
@@ -112,7 +106,7 @@ func (s *Scope) vacuity(r Pass) {
 	}
 	switch {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && !r.Spec.Inputs.HasOptional():
-		s.Add(Note, "No fault is admissible: only the failure-free run was checked.")
+		s.Add(NoteRow, "No fault is admissible: only the failure-free run was checked.")
 	case r.Doubts != nil, len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Vacuous:
 	case len(r.Program.Claims()) > 0: // their witnesses are stronger evidence
 	case r.Owed.Separately: // the row of the invariant has this note
@@ -121,21 +115,21 @@ func (s *Scope) vacuity(r Pass) {
 		if r.Replay != nil {
 			example = r.Replay(r.Owed.First)
 		}
-		s.AddCommand(Details, r.Outcomes.DescribeOnlyUnderFaults(r.Program, r.Owed), example)
+		s.AddCommand(DetailsRow, r.Outcomes.DescribeOnlyUnderFaults(r.Program, r.Owed), example)
 	case r.Owed.UnderFaults:
-		s.Add(Details, "Non-vacuous: at least one execution %s exercises an invariant.", with)
+		s.Add(DetailsRow, "Non-vacuous: at least one execution %s exercises an invariant.", with)
 	case r.Program.Transients != nil:
-		s.Add(Note, "No progress property is exercised in an execution %s.", with)
+		s.Add(NoteRow, "No progress property is exercised in an execution %s.", with)
 	case !r.Program.HasInvariant() && !r.Program.JudgesPersistence():
-		s.Add(Note, "Every execution %s is vacuous: no never rule is exercised.", with)
+		s.Add(NoteRow, "Every execution %s is vacuous: no never rule is exercised.", with)
 	default:
-		s.Add(Note, "Every execution %s is vacuous: pre is empty.", with)
+		s.Add(NoteRow, "Every execution %s is vacuous: pre is empty.", with)
 	}
 	if r.Vacuous || r.Unseen.Nothing() {
 		return
 	}
 	for _, sentence := range r.Unseen.Describe(r.Program, r.Spec.EOT) {
-		s.Add(Note, "%s", sentence)
+		s.Add(NoteRow, "%s", sentence)
 	}
-	s.Add(Note, everyTimeHint)
+	s.Add(NoteRow, everyTimeHint)
 }

@@ -1,4 +1,6 @@
-package claim
+// Package extent decides which faults a proof covers. It is trusted: a result under a wider failure model than
+// the requested one rests on it.
+package extent
 
 import (
 	"slices"
@@ -7,20 +9,18 @@ import (
 	"molly/failure"
 	"molly/internal/induction/limit"
 	"molly/internal/spec/implies"
-	"molly/internal/spec/roles"
-	"molly/verify/prove"
 )
 
 // Extent is the failure model that a proof covers. That of a proof by lemmas can exceed the
 // requested one, because its abstract system ignores some settings.
 type Extent struct {
 	Spec   failure.Spec // without bounds
-	Settle bool         // as in [prove.Options]
+	Settle bool         // crashes stop with the other faults
 	// AnyNetwork means that every message, even from a node to itself or in a queue, can arrive
 	// at any later time and any number of times.
 	AnyNetwork bool
-	// Beyond describes the faults that were not requested.
-	Beyond []string
+	// These mean that the proof ignores the limit on restarts or on pauses, or the last time of a crash.
+	AnyRestarts, AnyPauses, AnyCrashTime bool
 
 	nodes    []string
 	byLemmas bool
@@ -28,19 +28,18 @@ type Extent struct {
 	needsMerging bool
 }
 
-// ExtentOf returns the extent of a proof of p. Each widening must leave the system of package
-// sentset unchanged, which TestExtentKeepsLemmas checks.
-func ExtentOf(p *datalog.Program, proof *prove.Result) Extent {
-	o := proof.Options
-	e := Extent{Spec: implies.Unbounded(o.Spec), Settle: o.Settle, nodes: o.Nodes}
-	if !byLemmas(proof) || p.OnlyClaims() {
+// Lemmas has the features of an abstract system that tie it to the requested failure model.
+type Lemmas struct {
+	TiesParts, ConsumesMessages, CountsRestarts bool
+	ProvesProgress                              bool
+}
+
+// Of returns the extent of a proof of p under a failure model. a is nil unless it is a proof by lemmas. Each widening
+// must leave the system of package sentset unchanged, which TestExtentKeepsLemmas checks.
+func Of(p *datalog.Program, asked failure.Spec, nodes []string, settle bool, a *Lemmas) Extent {
+	e := Extent{Spec: implies.Unbounded(asked), Settle: settle, nodes: nodes}
+	if a == nil || p.OnlyClaims() {
 		return e
-	}
-	a, asked := proof.Invariant.Abstraction, roles.Abbreviate(p, o.Spec)
-	describe := func(isNew bool, faults string) {
-		if isNew {
-			e.Beyond = append(e.Beyond, faults)
-		}
 	}
 	// On another network, a pause could hold two headers back and so make their parts ambiguous.
 	needsOrder := p.Parts != nil && asked.Pauses > 0 && !asked.PausesHoldMessages()
@@ -52,24 +51,19 @@ func ExtentOf(p *datalog.Program, proof *prove.Result) Extent {
 	if !a.ConsumesMessages && !needsOrder && !needsSendTimes {
 		e.AnyNetwork = true
 		e.Spec = withAnyNetwork(e.Spec)
-		restricted := !implies.EmulatesLinks(asked) || asked.Lossy != ""
-		describe(restricted && SendsToOthers(p, o.Nodes),
-			"any loss, delay, duplication and reordering on all links")
 	}
 	if !a.CountsRestarts && asked.Restarts > 0 {
-		e.Spec.Restarts = failure.Unlimited
-		describe(true, "any number of restarts"+OfNodes(asked.Crashable))
+		e.Spec.Restarts, e.AnyRestarts = failure.Unlimited, true
 	}
 	if asked.Pauses > 0 {
-		e.Spec.Pauses = failure.Unlimited
-		describe(asked.Pauses != failure.Unlimited, "any number of pauses"+OfNodes(asked.Pausable))
+		e.Spec.Pauses, e.AnyPauses = failure.Unlimited, true
 	}
 	e.byLemmas = true
-	if a.Progress != nil { // it needs crashes to stop
-		e.needsMerging = p.Queues != nil && limit.MergesCopies(o.Spec)
+	if a.ProvesProgress { // it needs crashes to stop
+		e.needsMerging = p.Queues != nil && limit.MergesCopies(asked)
 		return e
 	}
-	describe(asked.Crashes > 0 && (o.Settle || asked.CrashUntil > 0), "crashes at any time")
+	e.AnyCrashTime = true
 	return e.forSafety()
 }
 
@@ -105,28 +99,4 @@ func (e Extent) Covers(p *datalog.Program, spec failure.Spec) bool {
 		spec = withAnyNetwork(spec)
 	}
 	return implies.For(p, e.nodes).Covers(e.Spec, implies.Unbounded(spec)) == nil
-}
-
-// SendsToOthers reports whether a program can send a message from one node to another.
-func SendsToOthers(p *datalog.Program, nodes []string) bool {
-	return len(nodes) > 1 && slices.ContainsFunc(p.Rules, IsRemoteSend)
-}
-
-// IsRemoteSend reports whether a rule can send a message to another node than its own.
-func IsRemoteSend(r datalog.Rule) bool {
-	if r.Timing != datalog.Asynchronous {
-		return false
-	}
-	from, to := *r.Location, r.Head.Args[0].Term
-	sameVariable := from.Kind == datalog.Variable && to.Kind == datalog.Variable && from.Var == to.Var
-	sameConstant := from.Kind == datalog.Constant && to.Kind == datalog.Constant && from.Value == to.Value
-	return !sameVariable && !sameConstant
-}
-
-// OfNodes returns the words that restrict a kind of fault to some nodes, or "" for all.
-func OfNodes(nodes failure.NodeSet) string {
-	if nodes == "" {
-		return ""
-	}
-	return " of " + string(nodes)
 }

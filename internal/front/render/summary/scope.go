@@ -1,6 +1,4 @@
-// Package scope states what a result covers, assumes and leaves out. The text, HTML and JSON reports
-// all render a [Scope], so that none of them claims more than another.
-package scope
+package summary
 
 import (
 	"fmt"
@@ -17,7 +15,8 @@ import (
 	"molly/verify"
 )
 
-// Scope has the statements that qualify a result.
+// Scope states what a result covers, assumes and leaves out. The text, HTML and JSON reports all render it, so
+// that none of them claims more than another.
 type Scope struct {
 	statements map[Topic][]Statement
 
@@ -25,7 +24,7 @@ type Scope struct {
 	Assumed       []string
 	Cutoffs       []string // see [claim.Cutoffs]
 	NotCovered    []string // see [tolerance.NotCovered]
-	AlsoCovered   []string // see [claim.Extent.Beyond]
+	AlsoCovered   []string // see [claim.Claim.AlsoCovered]
 	CounterLimits []string // of a proof; see [counter.Limits]
 }
 
@@ -34,26 +33,28 @@ type Topic string
 
 // The topics.
 const (
-	Model      Topic = "Model"
-	Faults     Topic = "Faults"
-	Inputs     Topic = "Inputs"
-	Assumption Topic = "Assumed"
-	Exclusion  Topic = "Not covered"
-	Recovery   Topic = "Recovery"
-	Proved     Topic = "Proved"
-	Bounded    Topic = "Certified"
-	Shallow    Topic = "Shallow"
-	Sampled    Topic = "Sampled"
-	Witness    Topic = "Witness"
-	Vacuous    Topic = "Vacuous"
-	Note       Topic = "Note"
-	Obstacle   Topic = "Obstacle"
-	Next       Topic = "Next"
-	Details    Topic = "Details" // they limit nothing, and appear only on request
+	ModelRow     Topic = "Model"
+	FaultsRow    Topic = "Faults"
+	InputsRow    Topic = "Inputs"
+	AssumedRow   Topic = "Assumed"
+	ExcludedRow  Topic = "Not covered"
+	RecoveryRow  Topic = "Recovery"
+	ProvedRow    Topic = "Proved"
+	CertifiedRow Topic = "Certified"
+	ShallowRow   Topic = "Shallow"
+	SampledRow   Topic = "Sampled"
+	WitnessRow   Topic = "Witness"
+	VacuousRow   Topic = "Vacuous"
+	NoteRow      Topic = "Note"
+	ObstacleRow  Topic = "Obstacle"
+	NextRow      Topic = "Next"
+	DetailsRow   Topic = "Details" // they limit nothing, and appear only on request
 )
 
 // Warns reports whether the statements of a topic are a reason to doubt a pass.
-func (t Topic) Warns() bool { return t == Inputs || t == Shallow || t == Vacuous || t == Note }
+func (t Topic) Warns() bool {
+	return t == InputsRow || t == ShallowRow || t == VacuousRow || t == NoteRow
+}
 
 // Statement is a phrase, and optionally a command that goes below it.
 type Statement struct{ Text, Command string }
@@ -94,7 +95,7 @@ func (s *Scope) Rows(topics ...Topic) (rows []Row) {
 		if list == nil {
 			continue
 		}
-		if topic == Model || topic == Exclusion {
+		if topic == ModelRow || topic == ExcludedRow {
 			var phrases []string
 			for _, statement := range list {
 				phrases = append(phrases, statement.Text)
@@ -112,24 +113,24 @@ const DefaultApplies = "No invariant is stated, so the default applies: " +
 
 // model states the instance of a program that was checked. bounds is nil for runs of any length.
 func (s *Scope) model(program *datalog.Program, nodes []string, bounds *failure.Spec, outcomes verify.Outcomes) {
-	s.Add(Model, "nodes %s", roles.List(nodes))
+	s.Add(ModelRow, "nodes %s", roles.List(nodes))
 	if bounds != nil {
-		s.Add(Model, "%s, bounds %v", numeral.Count(bounds.EOT, "round"), roles.WithRanges(*bounds))
+		s.Add(ModelRow, "%s, bounds %v", numeral.Count(bounds.EOT, "round"), roles.WithRanges(*bounds))
 	}
 	if limits := counter.Limits(program); limits != nil {
-		s.Add(Model, "limited to %s", strings.Join(limits, ", "))
+		s.Add(ModelRow, "limited to %s", strings.Join(limits, ", "))
 	}
 	if program.StatesPrePost() && outcomes == verify.FailureFree {
-		s.Add(Model, "post needs only its tuples of the failure-free run")
+		s.Add(ModelRow, "post needs only its tuples of the failure-free run")
 	}
 	if program.JudgesPersistence() && !program.OnlyClaims() {
-		s.Add(Note, "%s", DefaultApplies)
+		s.Add(NoteRow, "%s", DefaultApplies)
 	}
 }
 
 func (s *Scope) assume(format string, args ...any) {
 	s.Assumed = append(s.Assumed, fmt.Sprintf(format, args...))
-	s.Add(Assumption, format, args...)
+	s.Add(AssumedRow, format, args...)
 }
 
 // exclude adds the cutoffs, the kinds of faults and the sizes that a scope leaves out.
@@ -138,20 +139,20 @@ func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []str
 	s.Cutoffs = claim.Cutoffs(program, spec)
 	times, counts := claim.Limits(program, spec)
 	for _, limit := range counts {
-		s.Add(Inputs, "%v, which can hide a bug (try \"up to %d times\")", limit, limit.Times+1)
+		s.Add(InputsRow, "%v, which can hide a bug (try \"up to %d times\")", limit, limit.Times+1)
 	}
 	for _, cutoff := range times {
-		s.Add(Exclusion, "%s", cutoff)
+		s.Add(ExcludedRow, "%s", cutoff)
 	}
-	s.Add(Exclusion, "%s", tolerance.OtherSizes)
+	s.Add(ExcludedRow, "%s", tolerance.OtherSizes)
 	if counter.Limits(program) != nil {
-		s.Add(Exclusion, "larger limits")
+		s.Add(ExcludedRow, "larger limits")
 	}
 	if builtIn := slices.DeleteFunc(slices.Clone(kinds), tolerance.HasRecipe); len(builtIn) > 0 {
-		s.Add(Exclusion, "%s", strings.Join(builtIn, ", "))
+		s.Add(ExcludedRow, "%s", strings.Join(builtIn, ", "))
 	}
 	if modeled := slices.DeleteFunc(slices.Clone(kinds), HasToleranceRow); len(modeled) > 0 {
-		s.Add(Exclusion, "%s (see molly help cookbook)", strings.Join(modeled, ", "))
+		s.Add(ExcludedRow, "%s (see molly help cookbook)", strings.Join(modeled, ", "))
 	}
 }
 
