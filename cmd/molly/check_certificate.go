@@ -19,14 +19,13 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
+	"molly/internal/decide"
 	"molly/internal/front/bysize"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
-	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
 	"molly/internal/legacy"
-	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove"
@@ -166,11 +165,12 @@ func (t *tool) checkUnbounded(ctx context.Context, k *certificateCheck, program 
 	t.warnOfMeanings(read)
 	c.Spec = read.Spec
 	p := read.Program.Datalog()
-	if scope.Omitted(p, c) != nil {
+	if c.Omitted(p) != nil {
 		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
 	}
-	return t.accept(k, read, "prove", wire.ValidProof(p, c), func() error {
-		return text.CheckedProof(&t.Out, t.style, program.Name(), p, c)
+	theorem := decide.OfCertificate(t.Context(), p, c)
+	return t.accept(k, read, "prove", wire.ValidProof(p, c, theorem), func() error {
+		return text.CheckedProof(&t.Out, t.style, program.Name(), p, c, theorem)
 	})
 }
 
@@ -263,7 +263,7 @@ func (k *certificateCheck) checkProof(ctx context.Context, program *molly.Progra
 func checkSelected(ctx context.Context, program *molly.Program, c *prove.Certificate) (legacy.Reading, error) {
 	read, err := c.CheckStored(ctx, program.Program)
 	p := program.Datalog()
-	differs := scope.Omitted(p, c) != nil || len(p.Claims()) > 0
+	differs := c.Omitted(p) != nil || len(p.Claims()) > 0
 	if differs && isError[*certify.InvalidError](err) {
 		if selected, unknown := program.Select(c.Properties...); unknown == nil {
 			return c.CheckStored(ctx, selected.Program)
@@ -274,7 +274,7 @@ func checkSelected(ctx context.Context, program *molly.Program, c *prove.Certifi
 
 // checkRequest checks that a valid certificate proves the whole program under the requested model.
 func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate, given dedalus.Settings) error {
-	if omitted := scope.Omitted(p, c); omitted != nil {
+	if omitted := c.Omitted(p); omitted != nil {
 		return &certify.InvalidError{Text: fmt.Sprintf(
 			"the certificate omits the invariant %q; reissue it for all invariants", omitted[0])}
 	}
@@ -284,7 +284,7 @@ func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate
 		return err // a misspelled node or role does not make the certificate invalid
 	}
 	if c.Abstraction != nil {
-		extent := claim.ExtentOf(p, &prove.Result{Options: c.Options(), Invariant: &c.Invariant})
+		extent := (&prove.Result{Options: c.Options(), Invariant: &c.Invariant}).Extent(p)
 		if extent.Covers(p, asked) { // the nodes and the caps remain to be compared
 			widened.Spec, widened.Settle = asked, extent.Settle
 		}
