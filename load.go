@@ -67,16 +67,11 @@ func LoadFS(ctx context.Context, files fs.FS, names ...string) (*Program, error)
 // Parse parses and checks source text, which can include only bundled protocols. Source positions
 // use name as the file name. The error is a *LoadError.
 func Parse(name, text string) (*Program, error) {
-	return ParseContext(context.Background(), name, text)
+	return Sources{}.Parse(context.Background(), name, text)
 }
 
-// ParseContext is [Parse] with cancellation. The error is a *LoadError or the context's.
-func ParseContext(ctx context.Context, name, text string) (*Program, error) {
-	return Sources{}.Parse(ctx, name, text)
-}
-
-// Parse is [ParseContext] with the constants and roles of Define. The text can include only bundled
-// protocols or, if FS is set, its files. The error can also be a *DefinitionError.
+// Parse is [Parse] with cancellation, and the constants and roles of Define. The text can include only bundled
+// protocols or, if FS is set, its files. The error can also be a *DefinitionError or the context's.
 func (s Sources) Parse(ctx context.Context, name, text string) (*Program, error) {
 	l, err := s.loader(ctx)
 	if err != nil {

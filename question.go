@@ -122,7 +122,7 @@ type lister func(*datalog.Program, dedalus.Setting) (*datalog.Program, error)
 
 func allInputs(ctx context.Context) lister {
 	return func(p *datalog.Program, s dedalus.Setting) (*datalog.Program, error) {
-		return p.WithChoicesContext(ctx, s.Nodes, s.Spec)
+		return p.WithChoices(ctx, s.Nodes, s.Spec)
 	}
 }
 
@@ -158,8 +158,8 @@ func (p *Program) unboundQuestion(o Options) (*Question, error) {
 }
 
 // Under returns a Question like q with a different failure model. It shares no caches with q.
-func (q *Question) Under(s Spec) (*Question, error) {
-	return q.under(s, allInputs(context.Background()))
+func (q *Question) Under(ctx context.Context, s Spec) (*Question, error) {
+	return q.under(s, allInputs(ctx))
 }
 
 // UnderForRun is like [Question.Under] for a caller that only runs some faults. Like
@@ -272,7 +272,7 @@ func (q *Question) search(ctx context.Context) (_ *verify.World, err error) {
 	switch {
 	case q.searched != nil:
 	case q.Datalog().Unlisted():
-		q.searched, err = verify.NewSearchWorldContext(ctx, q.Datalog(), q.options())
+		q.searched, err = verify.NewSearchWorld(ctx, q.Datalog(), q.options())
 	default:
 		q.searched, err = decide.SearchWorld(ctx, q.allRuns())
 	}
@@ -292,7 +292,7 @@ func (q *Question) show(ctx context.Context) (_ *verify.World, err error) {
 	switch {
 	case q.shown != nil:
 	case q.Datalog().Unlisted():
-		q.shown, err = verify.NewWorldContext(ctx, q.Datalog(), q.options())
+		q.shown, err = verify.NewWorld(ctx, q.Datalog(), q.options())
 	default:
 		q.shown, err = decide.ShownWorld(ctx, q.allRuns())
 	}

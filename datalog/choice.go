@@ -68,13 +68,9 @@ type choicesFor struct {
 //
 // If spec.EOT is 0, the inputs cover runs of any length. Their Times are then meaningless, and the
 // caller must allow each of them in every round.
-func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, error) {
-	return p.WithChoicesContext(context.Background(), nodes, spec)
-}
-
-// WithChoicesContext is [Program.WithChoices] with cancellation. If the context ends, the error is a
-// *ListingError that wraps its cause.
-func (p *Program) WithChoicesContext(ctx context.Context, nodes []string, spec failure.Spec) (*Program, error) {
+//
+// If the context ends, the error is a *ListingError that wraps its cause.
+func (p *Program) WithChoices(ctx context.Context, nodes []string, spec failure.Spec) (*Program, error) {
 	p, err := p.WithFaults(nodes, spec)
 	if err != nil {
 		return nil, err

@@ -36,7 +36,7 @@ func TestGroupingOptionsChecksContext(t *testing.T) {
 		t.Fatal(diagnostics)
 	}
 	ctx := &pollGaps{Context: t.Context()}
-	listed, err := p.Datalog().WithChoicesContext(ctx, []string{"a"}, failure.Spec{EOT: 1})
+	listed, err := p.Datalog().WithChoices(ctx, []string{"a"}, failure.Spec{EOT: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -79,7 +79,7 @@ func TestRecursionIsListedCheaply(t *testing.T) {
 				t.Fatal(found.Errors())
 			}
 			ctx, cancel := meter.WithLimit(t.Context(), meter.Second/200)
-			listed, err := p.Datalog().WithChoicesContext(ctx, []string{"a"}, failure.Spec{EOT: 10})
+			listed, err := p.Datalog().WithChoices(ctx, []string{"a"}, failure.Spec{EOT: 10})
 			cancel()
 			if err != nil {
 				t.Errorf("%s %s: %v", rule, reader, err)

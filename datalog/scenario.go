@@ -56,7 +56,7 @@ func (p *Program) ForRuns(ctx context.Context, nodes []string, spec failure.Spec
 	if !p.unlisted {
 		brief, cancel := meter.WithLimit(ctx, briefListing)
 		defer cancel()
-		listed, err := p.WithChoicesContext(brief, nodes, spec)
+		listed, err := p.WithChoices(brief, nodes, spec)
 		if _, tooMany := errors.AsType[*ListingError](err); !tooMany {
 			return listed, err
 		}

@@ -25,7 +25,7 @@ func TestChoiceInputs(t *testing.T) {
 		{`c("a", 0)@1; c(N, K + 1)@next :- c(N, K); p(N, choose<K>) :- c(N, K);`,
 			failure.Spec{}, `t:1:43: too many options for choose`},
 	} {
-		p, err := mustParse(t, c.source).Datalog().WithChoices([]string{"a", "b"}, c.spec)
+		p, err := mustParse(t, c.source).Datalog().WithChoices(t.Context(), []string{"a", "b"}, c.spec)
 		got := fmt.Sprint(err)
 		if err == nil {
 			var list []string

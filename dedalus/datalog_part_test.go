@@ -25,7 +25,7 @@ func TestPartsFollowTheFailureModel(t *testing.T) {
 	p := source.Datalog()
 	for _, spec := range []failure.Spec{rounds, rounds.WithAsync(), rounds, rounds.WithAsync(), paused, paused} {
 		var err error
-		if p, err = p.WithChoices([]string{"a", "b"}, spec); err != nil {
+		if p, err = p.WithChoices(t.Context(), []string{"a", "b"}, spec); err != nil {
 			t.Fatal(err)
 		}
 		if err := p.WithPool(spec).Check(); err != nil {

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"strings"
 	"sync"
@@ -106,7 +107,7 @@ func (p *Program) UnlistedSetting(given Settings) (Setting, error) {
 // WithChoices returns the program with the inputs that its choose rules need in a setting: see
 // [datalog.Program.WithChoices].
 func (p *Program) WithChoices(s Setting) (*Program, error) {
-	q, _, err := p.WithInputs(s, func() (*datalog.Program, error) { return p.program.WithChoices(s.Nodes, s.Spec) })
+	q, _, err := p.WithInputs(s, func() (*datalog.Program, error) { return p.program.WithChoices(context.Background(), s.Nodes, s.Spec) })
 	return q, err
 }
 

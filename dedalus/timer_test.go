@@ -135,7 +135,7 @@ func TestTimersAgreeWithInterpreter(t *testing.T) {
 		if loaded == nil {
 			t.Fatal(source, found)
 		}
-		p, err := loaded.Datalog().WithChoices(nodes, spec)
+		p, err := loaded.Datalog().WithChoices(t.Context(), nodes, spec)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -318,7 +318,7 @@ func TestResumeAfterAsynchrony(t *testing.T) {
 		ping("b")@async :- member("a", "a"), notin stopped("a");
 		never(N) :- ping(N), stopped(N);`)
 	nodes, spec := []string{"a", "b"}, failure.Spec{EOT: 12, EFF: 5, Async: true}
-	p, err := source.Datalog().WithChoices(nodes, spec)
+	p, err := source.Datalog().WithChoices(t.Context(), nodes, spec)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -188,7 +188,7 @@ func BenchmarkRetransmissions(b *testing.B) {
 	for _, rounds := range []int{1_000, 30_000} {
 		b.Run(fmt.Sprint(rounds), func(b *testing.B) {
 			spec := failure.Spec{EOT: rounds, EFF: 5, Async: true}
-			asynchronous, err := program.WithChoices(nodes, spec)
+			asynchronous, err := program.WithChoices(b.Context(), nodes, spec)
 			if err != nil {
 				b.Fatal(err)
 			}

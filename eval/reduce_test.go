@@ -29,7 +29,7 @@ func TestReducedLibraryAgreesWithRuns(t *testing.T) {
 		spec := failure.Spec{
 			EOT: 7, EFF: 6, Crashes: 1 + i%2, Restarts: 1, Delay: i % 3, Twice: i%4 == 1, FIFO: i%5 == 2,
 		}
-		if p, err = p.WithChoices(family.Nodes, spec); err != nil {
+		if p, err = p.WithChoices(t.Context(), family.Nodes, spec); err != nil {
 			t.Fatal(err)
 		}
 		spec.Inputs = p.Choices()

@@ -134,7 +134,7 @@ func (m *machine) satSweepStratum(number int) {
 // candidates lists the facts of a stratum that are constant in all simulated scenarios.
 func (m *machine) candidates(s *stratum) []candidate {
 	var list []candidate
-	if err := m.satSweep.SimulateContext(m.ctx); err != nil {
+	if err := m.satSweep.Simulate(m.ctx); err != nil {
 		m.fail(m.describeMemoryError(err))
 		return nil
 	}

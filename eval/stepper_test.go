@@ -306,7 +306,7 @@ func protocolTask(tb testing.TB, name string) randprog.Task {
 	}
 	o := p.Settings()
 	spec := failure.Spec{EOT: *o.EOT, EFF: *o.EFF, Crashes: *o.Crashes}
-	program, err := p.Datalog().GhostsAsStable().WithChoices(o.Nodes, spec)
+	program, err := p.Datalog().GhostsAsStable().WithChoices(tb.Context(), o.Nodes, spec)
 	if err != nil {
 		tb.Fatal(err)
 	}

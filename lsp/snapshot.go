@@ -261,7 +261,7 @@ func (p *program) load(ctx context.Context, n *snapshot) {
 	p.loaded, p.found = loaded, loaded.Findings()
 	for _, s := range loaded.Sources() {
 		if s.Named {
-			list, wrong := expect.ParseContext(ctx, dedalus.CommentsOf(n.work.parse(s.Name, s.Text)), loaded.Program)
+			list, wrong := expect.Parse(ctx, dedalus.CommentsOf(n.work.parse(s.Name, s.Text)), loaded.Program)
 			p.expected = list
 			p.found = append(p.found, wrong...)
 		}

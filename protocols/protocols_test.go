@@ -101,7 +101,7 @@ func TestExpectations(t *testing.T) {
 // naivelyBroken runs an expectation's faults with the reference evaluator.
 func naivelyBroken(t *testing.T, p *datalog.Program, e expect.Expectation) bool {
 	t.Helper()
-	p, err := p.WithChoices(e.Nodes, e.Spec)
+	p, err := p.WithChoices(t.Context(), e.Nodes, e.Spec)
 	if err != nil {
 		t.Fatal(err)
 	}

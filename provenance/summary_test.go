@@ -18,7 +18,7 @@ func (i instance) violation(t *testing.T, tuple string, faults ...failure.Fault)
 	if diagnostics.HasErrors() {
 		t.Fatal(diagnostics)
 	}
-	p, err := parsed.Datalog().WithChoices(i.nodes, i.spec)
+	p, err := parsed.Datalog().WithChoices(t.Context(), i.nodes, i.spec)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,10 +56,10 @@ func prepare(ctx context.Context, p *datalog.Program, o Options) (*Sweep, error)
 	}
 	o.Verify.Spec.EOT, o.Verify.Spec.EFF, o.Verify.Spec.Crashes = o.MaxEOT, o.MaxEOT, o.MaxCrashes
 	s := &Sweep{program: p, traits: implies.For(p, o.Verify.Nodes), known: map[failure.Spec]Cell{}}
-	listed, err := p.WithChoicesContext(ctx, o.Verify.Nodes, o.Verify.Spec)
+	listed, err := p.WithChoices(ctx, o.Verify.Nodes, o.Verify.Spec)
 	if err == nil {
 		s.program, o.Verify.Spec.Inputs = listed, listed.Choices()
-		s.horizons, err = verify.NewHorizons(listed, o.Verify)
+		s.horizons, err = verify.NewHorizons(ctx, listed, o.Verify)
 	}
 	if err != nil && !IsBound(err) {
 		return nil, err
@@ -151,7 +151,7 @@ func (s *Sweep) violatesNever(ctx context.Context, c Cell) (bool, error) {
 // would overstate the number, because they include those that only larger cells offer.
 func (s *Sweep) scenarios(ctx context.Context, spec failure.Spec) *big.Int {
 	nodes := s.options.Verify.Nodes
-	listed, err := s.source().WithChoicesContext(ctx, nodes, spec)
+	listed, err := s.source().WithChoices(ctx, nodes, spec)
 	if err != nil {
 		return nil
 	}

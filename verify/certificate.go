@@ -53,7 +53,7 @@ func certificate(
 	}
 	bound, err := p.Datalog(), error(nil)
 	if v.Kind == Certified || !bound.Unlisted() { // the check of a counterexample needs no list
-		if bound, err = bound.WithChoicesContext(ctx, v.Nodes, v.Spec); err != nil {
+		if bound, err = bound.WithChoices(ctx, v.Nodes, v.Spec); err != nil {
 			return nil, err
 		}
 	}

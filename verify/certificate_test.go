@@ -34,7 +34,7 @@ func hasCertificate(t randprog.Task, outcomes Outcomes, v *Verdict) error {
 func TestWorldCertificateForOtherBounds(t *testing.T) {
 	p, _ := dedalus.ParseString("heartbeats.ded", heartbeats)
 	o := Options{Spec: failure.Spec{EOT: 6, EFF: 2}, Nodes: []string{"a", "b"}, satSweepAlways: true}
-	w, err := NewSearchWorld(p.Datalog(), o)
+	w, err := NewSearchWorld(t.Context(), p.Datalog(), o)
 	if err == nil {
 		_, err = w.Verify(t.Context(), o)
 	}

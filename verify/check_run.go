@@ -41,7 +41,7 @@ func (j Judged) dropRun() Judged {
 // It fails with a *ProgramError, an *eval.LimitError or the context's error, or if the scenario is
 // not admissible.
 func Judge(ctx context.Context, p *datalog.Program, o Options, sc failure.Scenario) (*Judged, error) {
-	w, err := NewWorldContext(ctx, p, o)
+	w, err := NewWorld(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

@@ -20,7 +20,7 @@ func TestCoresAgreeOnClaims(t *testing.T) {
 	}
 	o := Options{Spec: setting.Spec, Nodes: setting.Nodes, Properties: true}
 	properties := func(concurrent bool) []PropertyVerdict {
-		w, err := NewSearchWorld(p.Datalog(), o)
+		w, err := NewSearchWorld(t.Context(), p.Datalog(), o)
 		if err != nil {
 			t.Fatal(err)
 		}

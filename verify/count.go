@@ -39,7 +39,7 @@ func Total(byFaults []*big.Int) *big.Int {
 // It fails with a *ProgramError, an *InternalError, an *eval.LimitError, a *bdd.TooLargeError or
 // the context's error.
 func Count(ctx context.Context, p *datalog.Program, o Options, maxNodes int) (*Tally, error) {
-	w, err := NewSearchWorldContext(ctx, p, o)
+	w, err := NewSearchWorld(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ func TestCrashedStateReusesTheSpace(t *testing.T) {
 		if survivors == nil || task.Spec.Crashes == 0 {
 			continue
 		}
-		w, err := verify.NewSearchWorld(task.Program, verify.Options{Spec: task.Spec, Nodes: task.Nodes, MaxFacts: 100_000})
+		w, err := verify.NewSearchWorld(t.Context(), task.Program, verify.Options{Spec: task.Spec, Nodes: task.Nodes, MaxFacts: 100_000})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -106,7 +106,7 @@ func entries(p *datalog.Program, o Options, whole *dedalus.Program) map[string]f
 			return fmt.Sprint(s.Violated, s.Vacuous, s.Warnings()), nil
 		},
 		"horizons": func(ctx context.Context) (string, error) {
-			h, err := NewHorizons(p, o)
+			h, err := NewHorizons(context.Background(), p, o)
 			if err != nil {
 				return "", err
 			}

@@ -70,7 +70,7 @@ func waitsEnd(ctx context.Context, p *datalog.Program, t datalog.Transient, o Op
 	for range longWaitDoublings {
 		from := o.Spec.EOT
 		o.Spec.EOT *= 2
-		w, err := NewSearchWorldContext(ctx, p.WithLongWaits(t, from, o.Spec.EOT), o)
+		w, err := NewSearchWorld(ctx, p.WithLongWaits(t, from, o.Spec.EOT), o)
 		if err != nil {
 			return false, tested
 		}

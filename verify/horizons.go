@@ -34,14 +34,14 @@ type Horizons struct {
 
 // NewHorizons prepares to verify failure models whose bounds do not exceed those of o.Spec. It uses
 // the options of the Symbolic strategy, except All.
-func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
+func NewHorizons(ctx context.Context, p *datalog.Program, o Options) (*Horizons, error) {
 	if err := o.Spec.Validate(len(o.Nodes)); err != nil {
 		return nil, err
 	}
 	if err := o.Outcomes.Check(p); err != nil {
 		return nil, err
 	}
-	p, err := o.bindInputs(context.Background(), p)
+	p, err := o.bindInputs(ctx, p)
 	if err != nil {
 		return nil, err
 	}

@@ -16,7 +16,7 @@ func TestBeyondHorizons(t *testing.T) {
 	if diagnostics.HasErrors() {
 		t.Fatal(diagnostics)
 	}
-	h, err := NewHorizons(p.Datalog(), Options{Spec: failure.Spec{EOT: 4, EFF: 2, Crashes: 1}, Nodes: []string{"a", "b"}})
+	h, err := NewHorizons(t.Context(), p.Datalog(), Options{Spec: failure.Spec{EOT: 4, EFF: 2, Crashes: 1}, Nodes: []string{"a", "b"}})
 	if err != nil {
 		t.Fatal(err)
 	}

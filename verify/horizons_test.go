@@ -25,7 +25,7 @@ func TestHorizons(t *testing.T) {
 		}
 		o := Options{Spec: task.Spec, Nodes: task.Nodes, Outcomes: outcomes, MaxFacts: 300_000}
 		o.Spec.EFF = o.Spec.EOT
-		h, err := NewHorizons(task.Program, o)
+		h, err := NewHorizons(t.Context(), task.Program, o)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -99,7 +99,7 @@ func (f Fate) MarshalText() ([]byte, error) { return []byte(hyphenate(string(f))
 //
 // It fails like [Verify]. If a resource limit ends the search, the report is partial.
 func Hypotheses(ctx context.Context, p *datalog.Program, o Options, negation provenance.Negation, limit int) (*HazardReport, error) {
-	w, err := NewSearchWorldContext(ctx, p, o)
+	w, err := NewSearchWorld(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

@@ -145,7 +145,7 @@ func guide(
 ) (*eval.Space, error) {
 	const easy = 1000 // rule firings
 	if space == nil {
-		w, err := NewSearchWorldContext(ctx, p, o)
+		w, err := NewSearchWorld(ctx, p, o)
 		if err != nil {
 			return nil, err
 		}

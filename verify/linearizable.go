@@ -19,7 +19,7 @@ func (w *World) checkHistories(ctx context.Context, o Options) error {
 	if p == nil {
 		return nil
 	}
-	variant, err := NewSearchWorldContext(ctx, p, w.options)
+	variant, err := NewSearchWorld(ctx, p, w.options)
 	if err == nil {
 		_, err = variant.Verify(ctx, Options{Strategy: Symbolic, verdictOnly: true})
 	}

@@ -91,7 +91,7 @@ func passesWithCopies(ctx context.Context, run *eval.Run, outcomes Outcomes) boo
 	if err != nil {
 		return false
 	}
-	world, err := NewWorldContext(ctx, p, Options{Spec: spec, Nodes: run.Nodes(), Outcomes: outcomes})
+	world, err := NewWorld(ctx, p, Options{Spec: spec, Nodes: run.Nodes(), Outcomes: outcomes})
 	if err != nil {
 		return false
 	}

@@ -24,7 +24,7 @@ type Minimality struct {
 // It fails with a *ProgramError, an *InternalError, an *eval.LimitError or the context's error, or
 // if the scenario is not admissible.
 func Minimal(ctx context.Context, p *datalog.Program, o Options, sc failure.Scenario) (*Minimality, error) {
-	w, err := NewSearchWorldContext(ctx, p, o)
+	w, err := NewSearchWorld(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

@@ -152,7 +152,7 @@ func (s *search) affordableSpace() (*eval.Space, error) {
 	}
 	o := s.options
 	o.MaxFacts = affordableFacts
-	w, err := NewSearchWorldContext(s.ctx, s.world.program, o)
+	w, err := NewSearchWorld(s.ctx, s.world.program, o)
 	if err != nil {
 		return nil, err
 	}

@@ -111,7 +111,7 @@ func TestRivalsAgree(t *testing.T) {
 // explanation formats the input that explanations take from a world after a search, and the
 // explanation of its counterexample.
 func explanation(t *testing.T, p *datalog.Program, o verify.Options) (text string, v *verify.Verdict) {
-	w, err := verify.NewSearchWorld(p, o)
+	w, err := verify.NewSearchWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -362,7 +362,7 @@ func TestRacingUpdatesWithProver(t *testing.T) {
 			add("s", C)@async :- go(C);
 			n(S, K + 1)@next :- add(S, _), n(S, K);
 			never(S) :- n(S, K), K > 2;`)
-		w, err := verify.NewSearchWorld(p.Datalog(), o)
+		w, err := verify.NewSearchWorld(t.Context(), p.Datalog(), o)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -393,7 +393,7 @@ func TestRacingRulesDoNotMultiply(t *testing.T) {
 	if added := len(p.Datalog().WithRacingUpdates(keyed).Rules) - len(p.Datalog().Rules); added != views+columns {
 		t.Errorf("%d rules were added", added)
 	}
-	w, err := verify.NewSearchWorld(p.Datalog(), o)
+	w, err := verify.NewSearchWorld(t.Context(), p.Datalog(), o)
 	if err != nil {
 		t.Fatal(err)
 	}

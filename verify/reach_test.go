@@ -69,7 +69,7 @@ type reaching struct {
 func reaches(task randprog.Task, about datalog.RelID) (got, want reaching, problem string) {
 	ctx := context.Background()
 	o := Options{Spec: task.Spec, Nodes: task.Nodes, MaxFacts: 100_000}
-	w, err := NewWorld(task.Program, o)
+	w, err := NewWorld(context.Background(), task.Program, o)
 	if err != nil {
 		return got, want, err.Error()
 	}

@@ -50,7 +50,7 @@ type search struct {
 // ends the search, or the error is ErrNegationIgnored, the verdict is partial, or nil if the inputs were
 // not yet listed. For the context, the error is its cause.
 func Verify(ctx context.Context, p *datalog.Program, o Options) (*Verdict, error) {
-	w, err := NewSearchWorldContext(ctx, p, o)
+	w, err := NewSearchWorld(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

@@ -43,7 +43,7 @@ func TestSeparatedNeedsACommonOrigin(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			p, err := source.Datalog().WithChoices(setting.Nodes, setting.Spec)
+			p, err := source.Datalog().WithChoices(t.Context(), setting.Nodes, setting.Spec)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -14,7 +14,7 @@ import (
 func (w *World) searchVariant(
 	ctx context.Context, p *datalog.Program, strategy Strategy, prover Prover,
 ) (*World, *Finding, error) {
-	variant, err := NewSearchWorldContext(ctx, p, w.options)
+	variant, err := NewSearchWorld(ctx, p, w.options)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -37,23 +37,13 @@ type World struct {
 
 // NewWorld creates an evaluator. It uses the options Spec, Nodes, Outcomes, Solver and MaxFacts. For a
 // program from [datalog.Program.WithScenario], searches fail with eval.ErrUnlisted.
-func NewWorld(p *datalog.Program, o Options) (*World, error) {
-	return NewWorldContext(context.Background(), p, o)
-}
-
-// NewWorldContext is [NewWorld] with cancellation, because it can take long to list the inputs of p.
-func NewWorldContext(ctx context.Context, p *datalog.Program, o Options) (*World, error) {
+func NewWorld(ctx context.Context, p *datalog.Program, o Options) (*World, error) {
 	return newWorld(ctx, p, o, eval.Options{MaxFacts: o.MaxFacts})
 }
 
 // NewSearchWorld is like NewWorld, but derives relations that only the invariant reads at EOT only.
 // That is enough to search and to explain verdicts.
-func NewSearchWorld(p *datalog.Program, o Options) (*World, error) {
-	return NewSearchWorldContext(context.Background(), p, o)
-}
-
-// NewSearchWorldContext is [NewSearchWorld] with cancellation.
-func NewSearchWorldContext(ctx context.Context, p *datalog.Program, o Options) (*World, error) {
+func NewSearchWorld(ctx context.Context, p *datalog.Program, o Options) (*World, error) {
 	return newWorld(ctx, p, o, eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true})
 }
 
@@ -104,7 +94,7 @@ func worldOf(p *datalog.Program, o Options, evalOptions eval.Options) (w *World,
 
 // bindInputs returns p with the inputs of its choose rules, and sets the inputs of o.Spec.
 func (o *Options) bindInputs(ctx context.Context, p *datalog.Program) (*datalog.Program, error) {
-	bound, err := p.WithChoicesContext(ctx, o.Nodes, o.Spec)
+	bound, err := p.WithChoices(ctx, o.Nodes, o.Spec)
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}

@@ -19,7 +19,7 @@ import (
 func TestKept(t *testing.T) {
 	p := parsed(t, strings.Replace(lossy, "TOO", "1", 1)).Datalog()
 	o := Options{Spec: failure.Spec{EOT: 3, EFF: 3, Crashes: 1}, Nodes: []string{"a", "b", "c"}}
-	w, err := NewSearchWorld(p, o)
+	w, err := NewSearchWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,12 +92,12 @@ func TestAnswersDoNotDependOnOthers(t *testing.T) {
 				return []any{c.Violating, c.Scenarios, c.Owed, c.Warnings}
 			},
 		}
-		shared, err := NewSearchWorld(task.Program, o)
+		shared, err := NewSearchWorld(t.Context(), task.Program, o)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, i := range r.Perm(2 * len(ask)) {
-			alone, err := NewSearchWorld(task.Program, o)
+			alone, err := NewSearchWorld(t.Context(), task.Program, o)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -113,7 +113,7 @@ func TestAnswersDoNotDependOnOthers(t *testing.T) {
 func TestOwes(t *testing.T) {
 	p := parsed(t, strings.Replace(lossy, "TOO", "3", 1)).Datalog()
 	o := Options{Spec: failure.Spec{EOT: 3, EFF: 3, Crashes: 1}, Nodes: []string{"a", "b", "c"}}
-	one, err := NewWorld(p, o)
+	one, err := NewWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,7 +127,7 @@ func TestOwes(t *testing.T) {
 		}
 	}
 	empty := parsed(t, `p("a")@1; p("b")@1; pre(N) :- p(N), crash(_, N, _); post(N) :- p(N), p("z");`).Datalog()
-	w, err := NewWorld(empty, Options{Spec: failure.Spec{EOT: 1, Crashes: 1}, Nodes: []string{"a", "b"}})
+	w, err := NewWorld(t.Context(), empty, Options{Spec: failure.Spec{EOT: 1, Crashes: 1}, Nodes: []string{"a", "b"}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -65,7 +65,7 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 		return findings{}, false, nil // no complete directive, so nothing to evaluate
 	}
 	_, s.Spec.Inputs, err = p.WithInputs(s, func() (*datalog.Program, error) {
-		return p.Datalog().WithChoicesContext(ctx, s.Nodes, s.Spec)
+		return p.Datalog().WithChoices(ctx, s.Nodes, s.Spec)
 	})
 	if err != nil {
 		return findings{}, false, context.Cause(ctx) // past a size limit, the static checks stand
@@ -125,7 +125,7 @@ func (l *linter) evaluate() (err error) {
 func (l *linter) datalog() *datalog.Program { return l.program.Datalog() }
 
 func (l *linter) worldOf(p *datalog.Program, s dedalus.Setting) (*verify.World, error) {
-	return verify.NewWorldContext(l.ctx, p, verify.Options{Spec: s.Spec, Nodes: s.Nodes})
+	return verify.NewWorld(l.ctx, p, verify.Options{Spec: s.Spec, Nodes: s.Nodes})
 }
 
 // warned records the warnings that a search would give.

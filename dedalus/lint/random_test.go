@@ -57,7 +57,7 @@ func enumerate(t *testing.T, p *datalog.Program, s dedalus.Setting) shown {
 	t.Helper()
 	ctx := context.Background()
 	e := shown{fires: make([]bool, len(p.Rules)), early: make([]bool, len(p.Rules)), holds: make([]bool, len(p.Relations))}
-	w, err := verify.NewWorld(p, verify.Options{Spec: s.Spec, Nodes: s.Nodes})
+	w, err := verify.NewWorld(t.Context(), p, verify.Options{Spec: s.Spec, Nodes: s.Nodes})
 	if err != nil {
 		t.Fatal(err)
 	}

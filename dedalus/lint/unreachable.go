@@ -191,7 +191,7 @@ func premisePosition(l *datalog.Literal) datalog.Position {
 func expectations(ctx context.Context, p *dedalus.Program) (list []expect.Expectation, wrong dedalus.Diagnostics) {
 	for _, s := range p.Sources() {
 		if s.Named {
-			more, problems := expect.ParseContext(ctx, dedalus.Comments(ctx, s.Name, s.Text), p)
+			more, problems := expect.Parse(ctx, dedalus.Comments(ctx, s.Name, s.Text), p)
 			list, wrong = append(list, more...), append(wrong, problems...)
 		}
 	}

@@ -76,7 +76,7 @@ func TestLearnedLanesAreBounded(t *testing.T) {
 		t.Error("new lanes are not simulated")
 	}
 	later := c.And(lost, c.Var(failure.Omit("b", "a", 2)).Not())
-	_ = p.simulate(t.Context())
+	_ = p.Simulate(t.Context())
 	if alwaysFalse(p.learned, later) || len(p.drawn) != drawnLanes || p.drawn[0].Holds(lost)&1 != 0 {
 		t.Errorf("%d drawn lanes; new nodes must be simulated, and the first scenario has no faults", len(p.drawn))
 	}

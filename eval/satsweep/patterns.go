@@ -21,7 +21,7 @@ type patterns struct {
 	models  []failure.Scenario
 	// complete means that the sample contains every admissible scenario.
 	complete  bool
-	simulated int // the size of the circuit at the latest call of simulate
+	simulated int // the size of the circuit at the latest call of Simulate
 }
 
 const (
@@ -37,8 +37,8 @@ const (
 	nodesPerWork = 3
 )
 
-// simulate evaluates the circuit's new nodes under all stored scenarios. The error is the context's.
-func (p *patterns) simulate(ctx context.Context) error {
+// Simulate evaluates the circuit's new nodes under all stored scenarios. The error is the context's.
+func (p *patterns) Simulate(ctx context.Context) error {
 	if p.drawn == nil {
 		list := p.enumerate()
 		p.complete = list != nil

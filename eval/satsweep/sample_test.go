@@ -62,7 +62,9 @@ func TestFreeInputsAreDrawn(t *testing.T) {
 	s := New(c, failure.Spec{EOT: 6, EFF: 6, Inputs: inputs}, []string{"a", "b", "c"}, nil)
 	for time, admissible := range map[int]bool{1: true, 2: true, 3: false, 9: false} {
 		input := c.Var(inputs.At(0, time))
-		s.Simulate()
+		if err := s.Simulate(t.Context()); err != nil {
+			t.Fatal(err)
+		}
 		if _, constant := s.Candidate(input); constant == admissible {
 			t.Errorf("time %d: admissible is %t, but so is constant", time, admissible)
 		}

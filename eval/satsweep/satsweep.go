@@ -54,12 +54,6 @@ func New(c *circuit.Circuit, spec failure.Spec, nodes []string, ask Question) *S
 // result of Candidate is constant and no solver is needed.
 func (s *Sweeper) Complete() bool { return s.complete }
 
-// Simulate evaluates the circuit's new nodes under the sampled scenarios.
-func (s *Sweeper) Simulate() { _ = s.simulate(context.Background()) }
-
-// SimulateContext is [Sweeper.Simulate] with cancellation. After an error the sweeper is unusable.
-func (s *Sweeper) SimulateContext(ctx context.Context) error { return s.simulate(ctx) }
-
 // Candidate returns l or its complement, whichever is false in all sampled scenarios. It reports
 // false if neither is.
 func (s *Sweeper) Candidate(l circuit.Lit) (zero circuit.Lit, ok bool) {

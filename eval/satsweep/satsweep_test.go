@@ -90,7 +90,9 @@ func TestConstants(t *testing.T) {
 				}
 				lits = append(lits, c.And(and...))
 			}
-			s.Simulate()
+			if err := s.Simulate(t.Context()); err != nil {
+				t.Fatal(err)
+			}
 			if s.Complete() {
 				t.Fatal("all scenarios are said to be simulated")
 			}
@@ -136,7 +138,9 @@ func TestComplete(t *testing.T) {
 	s := New(c, spec, nodes, all.some)
 	twice := c.And(c.Var(failure.CrashAt("a", 1)), c.Var(failure.CrashAt("b", 2)))
 	once := c.Or(c.Var(failure.CrashAt("a", 1)), c.Var(failure.CrashAt("b", 2)))
-	s.Simulate()
+	if err := s.Simulate(t.Context()); err != nil {
+		t.Fatal(err)
+	}
 	zero, ok := s.Candidate(twice.Not())
 	if _, also := s.Candidate(once); !s.Complete() || !ok || zero != twice || also {
 		t.Fatalf("%v: %v %v, %v", s.Complete(), zero, ok, also)
@@ -155,7 +159,9 @@ func TestRefutedEnds(t *testing.T) {
 		return nil, false, context.Canceled
 	})
 	twice := c.And(c.Var(failure.CrashAt("a", 1)), c.Var(failure.CrashAt("b", 2)))
-	s.Simulate()
+	if err := s.Simulate(t.Context()); err != nil {
+		t.Fatal(err)
+	}
 	if _, err := s.Refuted(t.Context(), []circuit.Lit{twice}); !errors.Is(err, context.Canceled) {
 		t.Error(err)
 	}
@@ -182,7 +188,9 @@ func TestLearnedPatterns(t *testing.T) {
 	})
 	just := c.And(lits...)
 	for range circuit.LaneCount / neighbors {
-		s.Simulate()
+		if err := s.Simulate(t.Context()); err != nil {
+			t.Fatal(err)
+		}
 		if zero, ok := s.Candidate(just); !ok || zero != just {
 			t.Fatal("the rare scenario was drawn")
 		}

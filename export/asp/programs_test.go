@@ -143,7 +143,7 @@ func TestAgreesOnLibrary(t *testing.T) {
 				if f.Program.Datalog().HasChoices() && !strings.Contains(p.Name, "pbft") { // the replicated logs are slow to ground
 					e.Spec.EOT, e.Spec.EFF = 5, 4
 				}
-				program, err := f.Program.Datalog().WithChoices(e.Nodes, e.Spec)
+				program, err := f.Program.Datalog().WithChoices(t.Context(), e.Nodes, e.Spec)
 				if err != nil {
 					t.Fatal(err)
 				}

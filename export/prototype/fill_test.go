@@ -116,7 +116,7 @@ func fill(t *testing.T, folder string, p *datalog.Program, o verify.Options) boo
 	if err != nil {
 		t.Fatal(err)
 	}
-	shown, err := verify.NewWorld(p, o)
+	shown, err := verify.NewWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}

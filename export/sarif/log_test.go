@@ -58,7 +58,7 @@ post(M, N) :- got(M, N);
 		t.Fatal(found)
 	}
 	o := verify.Options{Spec: failure.Spec{EOT: 4, EFF: 2, Crashes: 1}, Nodes: []string{"a", "b"}}
-	w, err := verify.NewWorld(p.Datalog(), o)
+	w, err := verify.NewWorld(t.Context(), p.Datalog(), o)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -50,7 +50,7 @@ func OfTest(ctx context.Context, d dedalus.Diagnostic, t expect.Tested, r expect
 	if r.Found.Verdict != expect.Counterexample || r.Holds() {
 		return f
 	}
-	w, err := verify.NewSearchWorldContext(ctx, t.Program.Datalog(), verify.Options{Spec: r.Spec, Nodes: r.Nodes})
+	w, err := verify.NewSearchWorld(ctx, t.Program.Datalog(), verify.Options{Spec: r.Spec, Nodes: r.Nodes})
 	if err != nil {
 		return f
 	}

@@ -129,7 +129,7 @@ func (g *golden) reason(s text.Subject, faults failure.Scenario) (*eval.Run, *pr
 
 func (g *golden) execute(s text.Subject, faults failure.Scenario) (*verify.World, *verify.Judged) {
 	g.Helper()
-	w, err := verify.NewWorld(s.Program, verify.Options{Spec: s.Spec, Nodes: s.Nodes, Outcomes: s.Outcomes})
+	w, err := verify.NewWorld(context.Background(), s.Program, verify.Options{Spec: s.Spec, Nodes: s.Nodes, Outcomes: s.Outcomes})
 	g.do(err)
 	x, err := w.Judge(g.Context(), faults)
 	g.do(err)

@@ -55,7 +55,7 @@ transient waiting;
 
 func parsed(t *testing.T, source string) *molly.Program {
 	t.Helper()
-	p, err := molly.ParseContext(t.Context(), "spec.ded", source)
+	p, err := molly.Sources{}.Parse(t.Context(), "spec.ded", source)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -231,7 +231,7 @@ func TestTransientRefusesFailureFreeOutcomes(t *testing.T) {
 	_, proving := p.Prove(t.Context(), o, prove.Options{})
 	_, exporting := q.ASP(t.Context())
 	_, tolerating := p.Tolerance(t.Context(), o, molly.ToleranceOptions{})
-	_, sweeping := verify.NewHorizons(q.Datalog(), verify.Options{Spec: q.Spec, Nodes: q.Nodes, Outcomes: o.Outcomes})
+	_, sweeping := verify.NewHorizons(t.Context(), q.Datalog(), verify.Options{Spec: q.Spec, Nodes: q.Nodes, Outcomes: o.Outcomes})
 	for i, err := range []error{verifying, proving, exporting, tolerating, sweeping} {
 		if err == nil || !strings.Contains(err.Error(), "cannot be combined with transient waiting (spec.ded:9)") {
 			t.Errorf("analysis %d: %v", i, err)

@@ -78,7 +78,7 @@ func firingRules(
 ) (firing []*datalog.Rule, finished bool) {
 	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/4)
 	defer cancel()
-	world, err := verify.NewWorldContext(ctx, p, verify.Options{Spec: spec, Nodes: nodes})
+	world, err := verify.NewWorld(ctx, p, verify.Options{Spec: spec, Nodes: nodes})
 	if err != nil {
 		return nil, false
 	}

@@ -24,7 +24,7 @@ type listing struct {
 func Listed(ctx context.Context, p Problem) (Problem, error) {
 	l := p.listing
 	if l.program == nil && l.limit == nil {
-		listed, err := p.Program.WithChoicesContext(ctx, p.Nodes, p.Spec)
+		listed, err := p.Program.WithChoices(ctx, p.Nodes, p.Spec)
 		if err != nil && ctx.Err() != nil {
 			return p, err // a later caller may have more time
 		}
@@ -41,14 +41,14 @@ func Listed(ctx context.Context, p Problem) (Problem, error) {
 }
 
 // SearchWorld returns the evaluator with which [Decide] searches a problem from [Given]. It fails like
-// [verify.NewSearchWorldContext].
+// [verify.NewSearchWorld].
 func SearchWorld(ctx context.Context, p Problem) (*verify.World, error) {
-	return p.world(ctx, &p.listing.searched, verify.NewSearchWorldContext)
+	return p.world(ctx, &p.listing.searched, verify.NewSearchWorld)
 }
 
 // ShownWorld is like [SearchWorld], but the evaluator derives every relation in every round.
 func ShownWorld(ctx context.Context, p Problem) (*verify.World, error) {
-	return p.world(ctx, &p.listing.shown, verify.NewWorldContext)
+	return p.world(ctx, &p.listing.shown, verify.NewWorld)
 }
 
 type worldConstructor func(context.Context, *datalog.Program, verify.Options) (*verify.World, error)

@@ -21,7 +21,7 @@ func KeepsReliable(ctx context.Context, p *dedalus.Program, given dedalus.Settin
 		return false
 	}
 	violated := func(s dedalus.Setting) bool {
-		listed, err := p.Datalog().WithChoicesContext(ctx, s.Nodes, s.Spec)
+		listed, err := p.Datalog().WithChoices(ctx, s.Nodes, s.Spec)
 		if err != nil {
 			return false
 		}

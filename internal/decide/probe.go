@@ -38,7 +38,7 @@ func (d *deepening) probe(ctx context.Context, spec failure.Spec, minimal bool) 
 	if d.known.narrowed == earlyInputs {
 		o.Spec.Inputs = inputsUntil(p, max(d.horizon, d.problem.named))
 	}
-	w, err := verify.NewSearchWorldContext(ctx, p, o)
+	w, err := verify.NewSearchWorld(ctx, p, o)
 	if err != nil {
 		return nil, later, err
 	}
@@ -83,7 +83,7 @@ func (d *deepening) bind(ctx context.Context, spec failure.Spec) (*datalog.Progr
 	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(d.problem.Nodes))); err != nil {
 		return nil, o, err
 	}
-	p, err := source.WithChoicesContext(ctx, o.Nodes, spec)
+	p, err := source.WithChoices(ctx, o.Nodes, spec)
 	if err != nil {
 		return nil, o, err
 	}

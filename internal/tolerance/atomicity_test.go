@@ -56,7 +56,7 @@ func TestAssumptionsWithoutRow(t *testing.T) {
 		{"", `m("b", T)@async :- go(N), now(N, T);` + checked, ""},
 	} {
 		source, o := load(t, "// molly: eot=4 eff=3 nodes=a,b,c "+test.directive+"\ngo(\"a\")@1;\n"+test.rules)
-		p, err := source.Datalog().WithChoices(o.Nodes, o.Spec)
+		p, err := source.Datalog().WithChoices(t.Context(), o.Nodes, o.Spec)
 		if err != nil {
 			t.Fatal(err)
 		}

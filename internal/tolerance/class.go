@@ -91,7 +91,7 @@ type runSet struct {
 }
 
 func newRunSet(ctx context.Context, p *datalog.Program, o verify.Options) (*runSet, error) {
-	world, err := verify.NewWorldContext(ctx, p, o)
+	world, err := verify.NewWorld(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

@@ -23,7 +23,7 @@ never(N) :- m(N, 4);
 // arrivals returns the runs of chatter under a failure model, by the reference evaluator.
 func arrivals(t *testing.T, spec failure.Spec) map[string]bool {
 	source, o := load(t, chatter)
-	p, err := source.Datalog().WithChoices(o.Nodes, spec)
+	p, err := source.Datalog().WithChoices(t.Context(), o.Nodes, spec)
 	if err != nil {
 		t.Fatal(err)
 	}

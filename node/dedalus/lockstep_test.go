@@ -45,7 +45,7 @@ func TestLockstep(t *testing.T) {
 			wide.Restarts = 1
 		}
 		for _, spec := range []failure.Spec{q.Spec, wide} {
-			q, err := q.Under(spec)
+			q, err := q.Under(t.Context(), spec)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -173,7 +173,7 @@ func (c *Certificate) WithChoices(p *datalog.Program) (*datalog.Program, error) 
 	if c.Verdict == Counterexample {
 		return c.listing(p).ForRuns(context.Background(), c.Nodes, c.Spec, c.named())
 	}
-	return c.listing(p).WithChoices(c.Nodes, c.Spec)
+	return c.listing(p).WithChoices(context.Background(), c.Nodes, c.Spec)
 }
 
 // listing returns p, set to list its inputs as it did when the certificate was issued.
@@ -244,7 +244,7 @@ func (c *Certificate) newCheck(ctx context.Context, p *datalog.Program) (*check,
 }
 
 func newCheck(ctx context.Context, p *datalog.Program, q *Question) (*check, error) {
-	return q.checkWith(ctx, func() (*datalog.Program, error) { return p.WithChoicesContext(ctx, q.Nodes, q.Spec) })
+	return q.checkWith(ctx, func() (*datalog.Program, error) { return p.WithChoices(ctx, q.Nodes, q.Spec) })
 }
 
 // checkWith calls list for the program with its inputs, once the problem is known to be valid.

@@ -35,7 +35,7 @@ func parse(t *testing.T, lines string) ([]expect.Expectation, dedalus.Diagnostic
 	if p == nil {
 		t.Fatal(found)
 	}
-	return expect.Parse(dedalus.Comments(context.Background(), "t.ded", text), p)
+	return expect.Parse(t.Context(), dedalus.Comments(t.Context(), "t.ded", text), p)
 }
 
 // All spellings of an expectation are equivalent, and omitted settings come from the directive.
@@ -254,7 +254,7 @@ func FuzzParse(f *testing.F) {
 	p, _ := dedalus.ParseString("t.ded", program)
 	f.Fuzz(func(t *testing.T, text string) {
 		comments := []dedalus.Comment{{Text: text, Line: "//" + text}}
-		list, found := expect.Parse(comments, p)
+		list, found := expect.Parse(context.Background(), comments, p)
 		if len(list) > 1 || (len(list) == 1 && len(found) > 0) {
 			t.Fatalf("%q: %v %v", text, list, found)
 		}
@@ -274,7 +274,7 @@ func FuzzParse(f *testing.F) {
 			given.EFF = nil
 		}
 		again := fmt.Sprintf(" expect: %s → %s %s", strings.Join(given.Words(), " "), e.Verdict, expect.Written(e.Faults))
-		twice, found := expect.Parse([]dedalus.Comment{{Text: again, Line: "//" + again}}, p)
+		twice, found := expect.Parse(context.Background(), []dedalus.Comment{{Text: again, Line: "//" + again}}, p)
 		if len(found) > 0 || len(twice) != 1 || twice[0].Spec != e.Spec || twice[0].Faults.Compare(e.Faults) != 0 {
 			t.Fatalf("%q is read as %v, and that as %v %v", text, e, twice, found)
 		}

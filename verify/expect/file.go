@@ -72,7 +72,7 @@ func read(ctx context.Context, name, text string, load func(...string) (*dedalus
 	f.Program, f.Errors, f.Warnings = program, found.Errors(), found.Warnings()
 	if program != nil {
 		f.Warnings = program.Findings()
-		f.Expectations, f.Errors = ParseContext(cmp.Or(ctx, context.Background()), comments, program)
+		f.Expectations, f.Errors = Parse(cmp.Or(ctx, context.Background()), comments, program)
 	}
 	return f
 }

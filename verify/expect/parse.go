@@ -66,14 +66,8 @@ func hasVerdict(text string) bool {
 }
 
 // Parse parses the expectations in a file's comments, in order. Omitted settings default to those
-// of p. All diagnostics are errors.
-func Parse(comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedalus.Diagnostics) {
-	return ParseContext(context.Background(), comments, p)
-}
-
-// ParseContext is [Parse] with cancellation, because each expectation can take a moment. If the context
-// ends, the result is unreliable.
-func ParseContext(ctx context.Context, comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedalus.Diagnostics) {
+// of p. All diagnostics are errors. If the context ends, the result is unreliable.
+func Parse(ctx context.Context, comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedalus.Diagnostics) {
 	var list []Expectation
 	var found dedalus.Diagnostics
 	for _, c := range comments {

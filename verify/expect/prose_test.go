@@ -104,6 +104,6 @@ func parseProgram(lines string) (list []expect.Expectation, runs bool, found ded
 	if p == nil {
 		return nil, false, found.Errors()
 	}
-	list, found = expect.Parse(dedalus.Comments(context.Background(), "t.ded", text), p)
+	list, found = expect.Parse(context.Background(), dedalus.Comments(context.Background(), "t.ded", text), p)
 	return list, len(found) == 0, found
 }

@@ -34,7 +34,7 @@ func TestProofSatisfiesWeakerExpectation(t *testing.T) {
 		{"150", expect.Vacuous, true},
 	} {
 		p, _ := dedalus.Loader{Constants: map[string]string{"Wait": test.wait}}.ParseString("t.ded", delayedFlood)
-		list, _ := expect.Parse(dedalus.Comments(t.Context(), "t.ded", "// expect: → "+string(test.verdict)), p)
+		list, _ := expect.Parse(t.Context(), dedalus.Comments(t.Context(), "t.ded", "// expect: → "+string(test.verdict)), p)
 		file := &expect.File{Name: "t.ded", Program: p, Expectations: list, Effort: 4}
 		tested, _ := expect.Run(t.Context(), []*expect.File{file}, 1, func(expect.Tested) {})
 		if r := tested[0].Results[0]; r.Holds() != test.holds || r.Found.Verdict != expect.Certified {

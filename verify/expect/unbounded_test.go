@@ -28,7 +28,7 @@ func TestUnbounded(t *testing.T) {
 		"cap=3 → proved":                 `"3" is not a cap`,
 		"cap=up=3 → proved":              "cannot cap up",
 	} {
-		list, problems := expect.Parse(dedalus.Comments(t.Context(), "t.ded", "// expect: "+line), p)
+		list, problems := expect.Parse(t.Context(), dedalus.Comments(t.Context(), "t.ded", "// expect: "+line), p)
 		got := ""
 		if len(problems) > 0 {
 			got = problems[0].Message

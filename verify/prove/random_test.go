@@ -287,7 +287,7 @@ func TestRunsMatchReference(t *testing.T) {
 }
 
 func referenceFails(t *testing.T, p *datalog.Program, nodes []string, w *Witness) bool {
-	p, err := p.WithChoices(nodes, w.Spec)
+	p, err := p.WithChoices(t.Context(), nodes, w.Spec)
 	must(t, err)
 	run, err := naive.Run(p, nodes, w.Spec, w.Scenario)
 	must(t, err)

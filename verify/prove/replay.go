@@ -62,7 +62,7 @@ func (r *replay) start(ctx context.Context, spec failure.Spec, faults []failure.
 		}
 	}
 	options := verify.Options{Spec: r.spec, Nodes: r.watcher.Nodes, MaxFacts: r.watcher.MaxFacts}
-	r.world, err = verify.NewWorld(p, options)
+	r.world, err = verify.NewWorld(ctx, p, options)
 	if err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ func TestVacuityAgreesWithBoundedSearch(t *testing.T) {
 				t.Errorf("%s %s: %v, vacuous %q", rules, settings, proof.Verdict, proof.Vacuous())
 			}
 			spec := o.Bounded(5, 3)
-			p, err := source.Datalog().WithChoicesContext(t.Context(), o.Nodes, spec)
+			p, err := source.Datalog().WithChoices(t.Context(), o.Nodes, spec)
 			must(t, err)
 			spec.Inputs = p.Choices()
 			v, err := verify.Verify(t.Context(), p, verify.Options{Spec: spec, Nodes: o.Nodes})

@@ -106,7 +106,7 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 	if err := w.Scenario.Admissible(w.Spec, s.Nodes); err != nil {
 		return nil, &verify.InternalError{Text: "the transition system exceeds the failure model: " + err.Error()}
 	}
-	world, err := verify.NewWorld(p, verify.Options{Spec: w.Spec, Nodes: s.Nodes, Outcomes: s.Outcomes, MaxFacts: s.MaxFacts})
+	world, err := verify.NewWorld(ctx, p, verify.Options{Spec: w.Spec, Nodes: s.Nodes, Outcomes: s.Outcomes, MaxFacts: s.MaxFacts})
 	if err != nil {
 		return nil, err
 	}

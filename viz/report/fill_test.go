@@ -37,7 +37,7 @@ func searched(t *testing.T, strategy verify.Strategy, limit int) (Search, []samp
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := verify.NewWorld(p.Datalog(), o)
+	w, err := verify.NewWorld(t.Context(), p.Datalog(), o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +114,7 @@ never(N) :- got(N), closed(N);
 		t.Fatal(found)
 	}
 	o := verify.Options{Spec: failure.Spec{EOT: 5, EFF: 4, Delay: 3, NoLoss: true, Inputs: p.Datalog().Choices()}, Nodes: []string{"a", "b"}}
-	w, err := verify.NewWorld(p.Datalog(), o)
+	w, err := verify.NewWorld(t.Context(), p.Datalog(), o)
 	if err != nil {
 		t.Fatal(err)
 	}

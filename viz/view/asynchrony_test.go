@@ -63,7 +63,7 @@ func TestViewsOfAsynchrony(t *testing.T) {
 	p, o := load(t, "relays.ded", relays)
 	p = recovering(p)
 	o.Spec.Inputs = p.Choices()
-	w, err := verify.NewWorld(p, o)
+	w, err := verify.NewWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -109,7 +109,7 @@ never(N, "too late") :- got(N), closed(N);
 	q := *p
 	q.Pre, q.Post = datalog.NoRelation, datalog.NoRelation
 	q.Never, _ = p.Lookup("never")
-	w, err := verify.NewWorld(&q, o)
+	w, err := verify.NewWorld(t.Context(), &q, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -193,7 +193,7 @@ func TestWidePictures(t *testing.T) {
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 2000)
 		p := widened(r, task.Program)
 		o := wideOptions(r, p, task.Nodes)
-		w, err := verify.NewWorld(p, o)
+		w, err := verify.NewWorld(t.Context(), p, o)
 		if err != nil {
 			t.Fatal(err)
 		}

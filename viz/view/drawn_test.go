@@ -44,7 +44,7 @@ func TestPictureHasTheMessages(t *testing.T) {
 	drawn, lost, outside := 0, 0, 0
 	check := func(name string, p *datalog.Program, o verify.Options, sc failure.Scenario) {
 		t.Helper()
-		w, err := verify.NewWorld(p, o)
+		w, err := verify.NewWorld(t.Context(), p, o)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -163,7 +163,7 @@ func TestLineagesOfRandomPrograms(t *testing.T) {
 	drawn, programs := 0, volume.Tiered(6, 16, 16)
 	for range programs {
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 1000)
-		w, err := verify.NewWorld(task.Program, verify.Options{Spec: task.Spec, Nodes: task.Nodes})
+		w, err := verify.NewWorld(t.Context(), task.Program, verify.Options{Spec: task.Spec, Nodes: task.Nodes})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -75,7 +75,7 @@ func TestFaultsOfCasesAreDrawn(t *testing.T) {
 // them.
 func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Options) int {
 	t.Helper()
-	w, err := verify.NewSearchWorld(p, o)
+	w, err := verify.NewSearchWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}

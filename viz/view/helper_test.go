@@ -23,7 +23,7 @@ func TestHelperLabels(t *testing.T) {
 			t.Fatal(err)
 		}
 		p, o := load(t, name, string(text))
-		w, err := verify.NewSearchWorld(p, o)
+		w, err := verify.NewSearchWorld(t.Context(), p, o)
 		if err != nil {
 			t.Fatal(err)
 		}

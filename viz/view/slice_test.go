@@ -21,7 +21,7 @@ func TestSliceIsDrawn(t *testing.T) {
 		log("b")@async :- start(N);
 		pre("done") :- log("a");
 		post("done") :- log("b");`)
-	w, err := verify.NewWorld(p, o)
+	w, err := verify.NewWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,7 +56,7 @@ func TestViews(t *testing.T) {
 			if p == nil {
 				t.Fatal(found)
 			}
-			w, err := verify.NewWorld(p.Datalog(), options(t, p))
+			w, err := verify.NewWorld(t.Context(), p.Datalog(), options(t, p))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -187,7 +187,7 @@ func TestSubject(t *testing.T) {
 start("a", "b")@1; log(N, M)@async :- start(M, N); log(N, M)@next :- log(N, M);
 pre(M) :- start(M, _)@1; post(M) :- log(_, M);
 `)
-	w, err := verify.NewWorld(p, o)
+	w, err := verify.NewWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"context"
 	"regexp"
 	"slices"
 
@@ -65,7 +66,7 @@ type grid struct {
 func (g grid) under(eot, eff, crashUntil int) *molly.Question {
 	spec := g.chosen.Spec
 	spec.EOT, spec.EFF, spec.CrashUntil = eot, eff, crashUntil
-	q, err := must(g.source.Question(molly.Options{EOT: new(1), EFF: new(0)})).Under(spec)
+	q, err := must(g.source.Question(molly.Options{EOT: new(1), EFF: new(0)})).Under(context.Background(), spec)
 	if tooLarge(err) {
 		return nil
 	}

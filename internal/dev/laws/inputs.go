@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"context"
 	"slices"
 
 	"molly/datalog"
@@ -18,7 +19,7 @@ func inputs(counts func(failure.Fault) bool) Law {
 		if s == nil || !s.Datalog().RefinedChoices() {
 			return
 		}
-		p, err := s.Datalog().WithCoarseChoices().WithChoices(s.Nodes, s.Spec)
+		p, err := s.Datalog().WithCoarseChoices().WithChoices(context.Background(), s.Nodes, s.Spec)
 		if tooLarge(err) {
 			return
 		}

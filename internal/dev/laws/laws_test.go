@@ -259,7 +259,7 @@ func TestRangeFactEndsInPause(t *testing.T) {
 		t.Fatal(found.Errors())
 	}
 	spec := must(program.Setting(dedalus.Settings{})).Spec
-	p := must(program.Datalog().WithChoices([]string{"a"}, spec))
+	p := must(program.Datalog().WithChoices(t.Context(), []string{"a"}, spec))
 	run := must(naive.Run(p, []string{"a"}, spec, failure.NewScenario(failure.PauseOf("a", 2, 6))))
 	log, _ := p.Lookup("log")
 	for time := 2; time <= spec.EOT; time++ {

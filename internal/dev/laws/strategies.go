@@ -76,7 +76,7 @@ func (t *trial) search(s *subject, strategy verify.Strategy) verification.Result
 			cancel()
 		}
 	})
-	r := verification.Run(ctx, must(s.Under(s.Spec)), nil, molly.Search{Strategy: strategy})
+	r := verification.Run(ctx, must(s.Under(context.Background(), s.Spec)), nil, molly.Search{Strategy: strategy})
 	if ctx.Err() != nil {
 		r.Err = context.Canceled
 	}

@@ -72,7 +72,7 @@ func flawed(t *testing.T, file string) *subject {
 	var expected []expect.Expectation
 	for _, source := range p.Sources() {
 		if source.Named {
-			expected, _ = expect.Parse(dedalus.Comments(t.Context(), source.Name, source.Text), p.Program)
+			expected, _ = expect.Parse(t.Context(), dedalus.Comments(t.Context(), source.Name, source.Text), p.Program)
 		}
 		for _, slip := range In(syntax.Parse(source.Name, source.Text)) {
 			s.slips[slip.Kind] = append(s.slips[slip.Kind], slip)

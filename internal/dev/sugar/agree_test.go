@@ -3,6 +3,7 @@ package sugar
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"flag"
 	"fmt"
 	"maps"
@@ -193,7 +194,7 @@ func newTask(t *testing.T, r *rand.Rand, text string) *task {
 func (k *task) lower() {
 	if k.lowered == nil {
 		k.program = parse(k.text)
-		k.lowered = must(k.source.Datalog().WithChoices(nodes, k.options.Spec))
+		k.lowered = must(k.source.Datalog().WithChoices(context.Background(), nodes, k.options.Spec))
 		k.pooled = k.lowered.WithPool(k.options.Spec)
 	}
 }
@@ -375,7 +376,7 @@ func TestStrategiesAndCertificatesAgree(t *testing.T) {
 func TestClingoAgrees(t *testing.T) {
 	each(t, volume.Of(8, 2000), func(k *task) {
 		var got, want []string
-		w := must(verify.NewSearchWorld(k.lowered, k.options))
+		w := must(verify.NewSearchWorld(t.Context(), k.lowered, k.options))
 		for sc := range k.options.Spec.Each(nodes) {
 			if len(must(w.Judge(k.Context(), sc)).Violated) > 0 {
 				want = append(want, sc.String())

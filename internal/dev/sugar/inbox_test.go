@@ -263,7 +263,7 @@ func TestQueueIsAnInbox(t *testing.T) {
 			t.Fatal(found.Errors())
 		}
 		s := must(source.Setting(dedalus.Settings{}))
-		p := must(source.Datalog().WithChoices(s.Nodes, s.Spec))
+		p := must(source.Datalog().WithChoices(t.Context(), s.Nodes, s.Spec))
 		if err := p.Check(); err != nil {
 			t.Fatal(err)
 		}

@@ -40,7 +40,7 @@ func listedAndNot(t *testing.T, text string) (listed, unlisted *eval.Run, goal G
 	p := program.Datalog()
 	done, _ := p.Lookup("done")
 	goal = Goal{{Relation: done, Args: []datalog.Value{datalog.String("b")}}}
-	return run(p.WithChoices(s.Nodes, s.Spec)), run(p.WithScenario(s.Nodes, s.Spec, nil)), goal
+	return run(p.WithChoices(t.Context(), s.Nodes, s.Spec)), run(p.WithScenario(s.Nodes, s.Spec, nil)), goal
 }
 
 // Without the list of all faults, a cut is either as good as with it, or makes no claim.

@@ -61,7 +61,7 @@ func NewRunModel(ctx context.Context, p *dedalus.Program, o Options, faults []fa
 		return nil, err
 	}
 	m := &Model{Options: o.model(program.Choices()), Program: program}
-	m.World, err = verify.NewWorldContext(ctx, program, m.Options)
+	m.World, err = verify.NewWorld(ctx, program, m.Options)
 	return m, err
 }
 

@@ -55,7 +55,7 @@ func (b bug) replay(t *testing.T, variant string) (*molly.Question, *molly.Execu
 	q := must(p.Question(molly.Options{}))
 	if variant == "fixed" {
 		buggy := must(must(molly.Load(t.Context(), models+b.name+"_bug.ded")).Question(molly.Options{}))
-		q = must(q.Under(buggy.Spec))
+		q = must(q.Under(t.Context(), buggy.Spec))
 	}
 	q, scenario, err := q.Replay(b.faults...)
 	if err != nil {
@@ -154,7 +154,7 @@ func BenchmarkCause(b *testing.B) {
 		q := must(must(molly.Load(b.Context(), models+bug.name+"_bug.ded")).Question(molly.Options{}))
 		b.Run(bug.name+"/search", func(b *testing.B) {
 			for b.Loop() {
-				must(must(q.Under(q.Spec)).Verify(b.Context(), molly.Search{}))
+				must(must(q.Under(b.Context(), q.Spec)).Verify(b.Context(), molly.Search{}))
 			}
 		})
 		replayed, scenario, err := q.Replay(bug.faults...)

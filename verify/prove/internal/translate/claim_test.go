@@ -109,7 +109,7 @@ func (p probe) check(t *testing.T, specs []failure.Spec, limit int) (checked tal
 			continue
 		}
 		must(t, err)
-		world, err := verify.NewWorld(program, verify.Options{Spec: spec, Nodes: nodes})
+		world, err := verify.NewWorld(t.Context(), program, verify.Options{Spec: spec, Nodes: nodes})
 		must(t, err)
 		spec.Inputs = world.Program().Choices()
 		for _, scenario := range scenarios(rand.New(rand.NewPCG(seed, uint64(i))), spec, limit) {
