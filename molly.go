@@ -24,7 +24,6 @@
 //	Summarized, Explained     give the cause of a counterexample, briefly or with its derivation
 //	Certify                   create a certificate, which CheckCertificate checks
 //	Tolerance                 add one kind of fault at a time to the failure model
-//	NotCovered                list the kinds of faults that the failure model leaves out
 //	Warnings                  list the warnings about the problem that need no evaluation
 //	ScenarioWarnings          list the warnings about a counterexample
 //	Coverage                  delete each rule and premise, and verify the mutants
@@ -47,8 +46,7 @@
 //	ASP, Answer               export the problem to clingo, and read its answer
 //	Souffle                   export a run to Soufflé
 //	System, Trace             convert to asynchronous nodes, and a scenario to their trace
-//	Space, SpaceAtEOT         evaluate all executions symbolically
-//	KnownSpace                return that evaluation if it is cached
+//	KnownSpace                return the symbolic evaluation of all executions, if it is cached
 //	Source                    return the program without the rewriting for its faults
 //	Datalog, Subject          return the rules, and the description that package text prints
 //

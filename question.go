@@ -299,39 +299,6 @@ func (q *Question) show(ctx context.Context) (_ *verify.World, err error) {
 	return q.shown, err
 }
 
-// showAll returns the evaluator for all complete runs.
-func (q *Question) showAll(ctx context.Context) (*verify.World, error) {
-	if q.Datalog().Unlisted() {
-		return decide.ShownWorld(ctx, q.allRuns())
-	}
-	return q.show(ctx)
-}
-
-// Space returns the symbolic evaluation of all executions, or nil if it exceeds MaxFacts. It fails
-// only with the context's error.
-func (q *Question) Space(ctx context.Context) (*eval.Space, error) {
-	if _, err := decide.Listed(ctx, q.allRuns()); err != nil {
-		return nil, context.Cause(ctx)
-	}
-	w, err := q.showAll(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return w.Space(ctx)
-}
-
-// SpaceAtEOT returns the symbolic evaluation like Space, but reuses that of an earlier search, which
-// derives the relations that only the invariant reads just at EOT. Use it only for tuples at EOT.
-func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
-	if known := q.KnownSpace(); known != nil {
-		return known, nil
-	}
-	if q.searched != nil && !q.Datalog().Unlisted() {
-		return q.searched.Space(ctx)
-	}
-	return q.Space(ctx)
-}
-
 // cheapSpace returns the symbolic evaluation of all executions, or nil if it looks expensive.
 // Explanations then use a single run.
 func (q *Question) cheapSpace(ctx context.Context) (*eval.Space, error) {

@@ -64,7 +64,3 @@ func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolera
 	}
 	return tolerance.Analyze(ctx, q.Source().Program, o, tolerance.Asked(q.open, how))
 }
-
-// NotCovered lists the kinds of faults that could affect the program but are outside the failure
-// model, such as "duplication" and "restarts".
-func (q *Question) NotCovered() []string { return tolerance.NotCovered(q.Datalog(), q.Spec, q.Nodes) }

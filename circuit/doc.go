@@ -11,6 +11,4 @@
 //
 // A node's children come before it, so one pass over the arena evaluates all.
 // A Circuit is not safe for concurrent building; reading it is.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package circuit

@@ -1,5 +1,5 @@
 // Package datalog defines the intermediate representation shared by all evaluators: values, terms,
-// atoms, rules, facts, strata and source positions. It is low-level: most users need only package molly.
+// atoms, rules, facts, strata and source positions.
 //
 // A [Program] is a checked Dedalus program with every name resolved to a number. Time is not a
 // column: a [Rule]'s [Timing] determines when its head holds, and an [Atom]'s At selects the

@@ -4,6 +4,4 @@
 // The server requires the token in its URL and its own host name, so that other sites cannot reach
 // it. Node output is displayed as text, never as markup. The server holds the history, so it
 // survives a page reload.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package debug

@@ -1,5 +1,4 @@
-// Package dedalus turns Dedalus source into a checked [datalog.Program]. It is low-level: most
-// users need only molly.Load.
+// Package dedalus turns Dedalus source into a checked [datalog.Program].
 //
 // A [Loader] reads the given files and their includes. Each file is tokenized once and split into
 // clauses at semicolons. A participle grammar parses each clause separately, so a syntax error does

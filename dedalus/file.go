@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"molly/internal/base/readlog"
 	"molly/internal/base/textfile"
 )
 
@@ -104,9 +103,6 @@ func (l *Loader) text(f fileRef) (string, error) {
 		if text, ok := l.Overlay[f.real()]; ok {
 			return text, nil
 		}
-	}
-	if f.library == nil {
-		readlog.Note(l.Context, f.path)
 	}
 	return l.read(f)
 }

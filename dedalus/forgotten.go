@@ -7,19 +7,11 @@ import (
 	"molly/datalog"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/warn"
-	"molly/failure"
 )
 
-// Forgotten warns about configuration that a restart erases: relations that have only timed facts and
-// a persistence rule, are read by some rule, and are not stable. It also warns about erasable state
-// that only invariants read, which should be declared ghost. It returns nil without restarts.
-func (p *Program) Forgotten(restarts int) Diagnostics {
-	return p.ForgottenUnder(Setting{Spec: failure.Spec{Restarts: restarts}})
-}
-
-// ForgottenUnder is [Program.Forgotten] for the relations at the nodes that may crash in a setting.
-func (p *Program) ForgottenUnder(s Setting) Diagnostics { return p.Unignored(p.forgotten(s)) }
-
+// forgotten warns about configuration that a restart erases at the nodes that may crash: relations that have
+// only timed facts and a persistence rule, are read by some rule, and are not stable. It also warns about
+// erasable state that only invariants read, which should be declared ghost. It returns nil without restarts.
 func (p *Program) forgotten(s Setting) Diagnostics {
 	if s.Spec.Restarts == 0 {
 		return nil

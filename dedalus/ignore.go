@@ -218,7 +218,6 @@ const unusedIgnore = "unused-ignore"
 // skipped, because other programs may need their comments.
 func (p *Program) UnusedIgnores(found Diagnostics, judged func(code string) bool) Diagnostics {
 	var list Diagnostics
-	found = slices.Concat(found, p.tolerated) // earlier releases required comments for these
 	for _, ig := range p.ignores {
 		if !ig.named || !judged(ig.Code) || slices.ContainsFunc(found, ig.Ignores) {
 			continue

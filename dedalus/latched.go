@@ -9,10 +9,8 @@ import (
 	"molly/dedalus/internal/warn"
 )
 
-// Latched warns about relations that only record a violation, and that a `never` invariant could
+// latched warns about relations that only record a violation, and that a `never` invariant could
 // replace: they are persisted, derived by deductive rules, and read only by `post`, under notin.
-func (p *Program) Latched() Diagnostics { return p.Unignored(p.latched()) }
-
 func (p *Program) latched() Diagnostics {
 	d := p.loaded
 	if d.Post == datalog.NoRelation {

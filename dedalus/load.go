@@ -241,7 +241,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		program: d, loaded: d, order: order, inputs: d.Choices(), settled: new(settledChoices),
 		settings: ld.gather.settings, included: ld.included, language: ld.Language, meaning: ld.Defaults,
 		sources: ld.sources, byName: ld.FileNamed, roles: values(ld.Roles), replacedNodes: ld.ReplacedNodes,
-		warnings: found, ignores: ld.ignore, tolerated: diagnosticsOf(ld.Tolerated),
+		warnings: found, ignores: ld.ignore,
 		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues,
 	}
 	d.Roles = map[string]string{}

@@ -9,11 +9,9 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// Misplaced warns about inputs whose location (first column) is not a node. Global data often has
+// misplaced warns about inputs whose location (first column) is not a node. Global data often has
 // such a location, so facts and messages are reported only if the location resembles a node name,
 // was a node until its role was resized, or seems to be exchanged with another column.
-func (p *Program) Misplaced(nodes []string) Diagnostics { return p.Unignored(p.misplaced(nodes)) }
-
 func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 	if len(nodes) == 0 {
 		return p.quotedStars(nil)

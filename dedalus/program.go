@@ -1,8 +1,6 @@
 package dedalus
 
 import (
-	"slices"
-
 	"molly/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/lower"
@@ -30,7 +28,6 @@ type Program struct {
 	times         []unit.Timed
 	ignores       []Ignore
 	warnings      Diagnostics // from the checks, including ignored ones
-	tolerated     Diagnostics // harmless cases of a warning: not reported, but they justify an ignore comment
 
 	overwrites []unit.Overwrite
 	offNodes   map[string]bool  // the relations that hold history at a location that is not a node
@@ -59,18 +56,4 @@ func (p *Program) Line(at datalog.Position) string {
 		return s.Line(at.Line)
 	}
 	return ""
-}
-
-// Queueable reports whether a relation is a message that is not queued yet and could be.
-func (p *Program) Queueable(name string) bool {
-	d := p.loaded
-	id, ok := d.Lookup(name)
-	if !ok || d.PartOf(id) != nil {
-		return false
-	}
-	local := func(r datalog.Rule) bool { return r.Head.Relation == id && r.Timing != datalog.Asynchronous }
-	stated := func(f datalog.Fact) bool { return f.Relation == id }
-	return d.Defined(id).IsValid() && !slices.ContainsFunc(d.Rules, local) &&
-		!slices.ContainsFunc(d.Facts, stated) && !slices.ContainsFunc(d.Lasting, stated) &&
-		!slices.ContainsFunc(d.Inputs, func(in datalog.Input) bool { return in.Relation == id })
 }

@@ -1,6 +1,4 @@
 // Package docs embeds pages of the manual, for programs that display them.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package docs
 
 import (
@@ -52,22 +50,14 @@ func All() []Page {
 	return list
 }
 
-// Find returns the page or section for a topic. A topic is a page name such as "language", a path
-// such as "docs/lint.md#unread", or the name of a page that was moved or merged into another.
+// Find returns the page or section for a topic. A topic is a page name such as "language", or a path
+// such as "docs/lint.md#unread".
 func Find(topic string) (Page, bool) {
 	file, anchor, _ := strings.Cut(strings.TrimPrefix(topic, "docs/"), "#")
 	name := strings.TrimSuffix(file, ".md")
-	target, ok := moved[name]
+	page, ok := read(name)
 	if !ok {
-		target = name
-	}
-	target, movedAnchor, _ := strings.Cut(target, "#")
-	page, ok := read(target)
-	if !ok {
-		page, ok = read("internals/" + target)
-	}
-	if anchor == "" {
-		anchor = movedAnchor
+		page, ok = read("internals/" + name)
 	}
 	if ok && anchor != "" {
 		page, ok = page.section(anchor)

@@ -5,42 +5,6 @@ import (
 	"unicode"
 )
 
-// moved maps the topics of released versions to their current location. Pages that only moved to
-// the internals directory need no entry.
-var moved = map[string]string{
-	"certificates":    "prove#certificates",
-	"cluster":         "ci#campaigns-on-many-machines",
-	"coverage":        "checking#mutation-coverage",
-	"debug":           "traces#the-debugger",
-	"editors":         "integrations#editors",
-	"explore":         "searching#exhaustive-exploration",
-	"format":          "integrations#formatter",
-	"fuzz":            "searching#fuzzing",
-	"gallery":         "figures",
-	"guarantees":      "choosing",
-	"limits":          "cli#input-limits-and-encodings",
-	"live-clusters":   "clusters",
-	"live-openflow":   "live#openflow-controllers",
-	"live-protocol":   "live#protocol-and-workloads",
-	"live-wasm":       "simulator",
-	"lsp":             "integrations#language-server",
-	"maelstrom":       "live#maelstroms-command-line",
-	"mcp":             "integrations#mcp-server",
-	"minimize":        "traces#minimization",
-	"perf":            "searching#performance-bugs",
-	"playground":      "integrations#playground",
-	"processes":       "nodes#nodes-in-any-language",
-	"properties":      "nodes#properties",
-	"repair":          "checking#repair",
-	"report":          "figures#html-reports",
-	"scale":           "measurements",
-	"second-opinions": "prove#cross-checks",
-	"simulator-model": "simulator",
-	"testing":         "checking#regression-tests",
-	"tolerance":       "checking#fault-tolerance",
-	"verify":          "checking#verification",
-}
-
 // section returns the section with the given anchor, including its subsections, as a page.
 func (p Page) section(anchor string) (Page, bool) {
 	var text strings.Builder

@@ -1,4 +1,4 @@
-// Package eval evaluates Dedalus programs. It is low-level: most users need only package molly. One
+// Package eval evaluates Dedalus programs. One
 // engine gives three results:
 //
 //   - a [Run] is one execution: every tuple and rule firing under one scenario, which a

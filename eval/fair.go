@@ -1,7 +1,6 @@
 package eval
 
 import (
-	"molly/circuit"
 	"molly/datalog"
 )
 
@@ -13,13 +12,4 @@ func (l *Lineage) Starvation(eff, eot int) (list []FactID) {
 		list = append(list, l.At(starving, t)...)
 	}
 	return list
-}
-
-// Fair returns the condition that a run has no [Lineage.Starvation].
-func (s *Space) Fair(eff, eot int) circuit.Lit {
-	var starves []circuit.Lit
-	for _, f := range s.Starvation(eff, eot) {
-		starves = append(starves, s.Lit(f))
-	}
-	return s.Circuit.Or(starves...).Not()
 }

@@ -117,17 +117,3 @@ func (m *machine) give(g givenFact, lit circuit.Lit) {
 		m.baseConditions[id] = lit
 	}
 }
-
-// Stated returns the condition under which f is a base or built-in fact. It is false for a fact
-// that only rules derive.
-func (l *Lineage) Stated(f FactID) circuit.Lit {
-	switch lit, sometimes := l.baseConditions[f]; {
-	case l.Time(f) == 0:
-		return l.Lit(f)
-	case !l.facts[f].given:
-		return circuit.False
-	case sometimes:
-		return lit
-	}
-	return circuit.True
-}

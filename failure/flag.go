@@ -169,9 +169,6 @@ func ParseOmission(text string, nodes []string) (Fault, error) {
 		text, readings[0].Flag(), readings[1].Flag())
 }
 
-// ParseCrash reads node@time. The name may be in double quotes.
-func ParseCrash(text string) (Fault, error) { return Crash.Parse(text, nil) }
-
 func parseNodeTime(k Kind, text string, _ []string) (Fault, error) {
 	return k.parseNode(text, text)
 }

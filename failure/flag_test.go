@@ -19,7 +19,7 @@ func TestFlags(t *testing.T) {
 			}
 		}
 		want := failure.CrashAt(from, 3)
-		if got, err := failure.ParseCrash(want.Flag()); err != nil || got != want {
+		if got, err := failure.Crash.Parse(want.Flag(), nil); err != nil || got != want {
 			t.Errorf("%s is read as %+v, %v", want.Flag(), got, err)
 		}
 	}
@@ -37,11 +37,11 @@ func TestUnquotedNames(t *testing.T) {
 		}
 	}
 	for _, text := range []string{"", "a", "@", "@2", "a@", "a@x", "a:b:1", `"a@2`, `"a"2`, `"a"x@2`, `"a"@2@3`} {
-		if f, err := failure.ParseCrash(text); err == nil {
+		if f, err := failure.Crash.Parse(text, nil); err == nil {
 			t.Errorf("crash %s is read as %+v", text, f)
 		}
 	}
-	if got, err := failure.ParseCrash("k@3@2"); err != nil || got != failure.CrashAt("k@3", 2) {
+	if got, err := failure.Crash.Parse("k@3@2", nil); err != nil || got != failure.CrashAt("k@3", 2) {
 		t.Errorf("%+v, %v", got, err)
 	}
 }

@@ -1,5 +1,4 @@
-// Package hazard uses a SAT solver to find admissible faults that make a circuit true. It is
-// low-level: most users need only package molly. The hazard of an invariant is the circuit "it is
+// Package hazard uses a SAT solver to find admissible faults that make a circuit true. The hazard of an invariant is the circuit "it is
 // violated" (§4.3 of the LDFI paper, with the exact lineage of all executions instead of one).
 //
 // A [Search] is an incremental query. A solution is an admissible scenario that satisfies every

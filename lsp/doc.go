@@ -20,6 +20,4 @@
 // creachadair/jrpc2 imports expvar and thus net/http; and tliron/glsp, last changed in 2024,
 // depends on WebSocket, logging and terminal libraries. protocol.go therefore defines the types
 // that are needed, with their names from version 3.17 of the specification.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package lsp

@@ -22,7 +22,8 @@ import (
 const maxMessage = 256 << 20
 
 // stream implements the LSP base protocol: each message has a Content-Length header. A message that
-// is not valid JSON-RPC gets an error reply and does not end the stream.
+// is not valid JSON-RPC gets an error reply and does not end the stream. jsonrpc2.VSCodeObjectCodec
+// cannot do that, because it leaves the rest of a malformed body unread.
 type stream struct {
 	in *bufio.Reader
 

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/mattn/go-runewidth"
+
 	"molly/dedalus/syntax"
 )
 
@@ -120,11 +122,7 @@ func oneLine(tokens []syntax.Token) string {
 		}
 		b.WriteString(t.Value)
 	}
-	text := b.String()
-	if utf8.RuneCountInString(text) > 80 {
-		text = string([]rune(text)[:79]) + "…"
-	}
-	return text
+	return runewidth.Truncate(b.String(), 80, "…")
 }
 
 type workspaceSymbolParams struct {

@@ -10,6 +10,4 @@
 //
 // The server deliberately writes no files. It reads only the files that a call names and their
 // includes, with the permissions of the process.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package mcp

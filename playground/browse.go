@@ -1,16 +1,18 @@
 package playground
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 	"path/filepath"
 	"strings"
 
-	"molly/internal/front/browse"
+	"molly/internal/base/within"
+
+	"github.com/pkg/browser"
 )
 
-// Open opens a file in the system's browser without waiting for it to close. It fails if no browser
-// can be started.
+// Open opens a file in the system's browser. It fails if no browser can be started.
 func Open(ctx context.Context, path string) error {
 	path, err := filepath.Abs(path)
 	if err != nil {
@@ -20,5 +22,7 @@ func Open(ctx context.Context, path string) error {
 	if !strings.HasPrefix(slashed, "/") {
 		slashed = "/" + slashed // a Windows drive letter
 	}
-	return browse.Open(ctx, (&url.URL{Scheme: "file", Path: slashed}).String())
+	address := url.URL{Scheme: "file", Path: slashed}
+	failed, err := within.Context(ctx, func() error { return browser.OpenURL(address.String()) })
+	return cmp.Or(err, failed)
 }

@@ -7,8 +7,6 @@
 // The engine is package playground/engine, compiled to WebAssembly through playground/wasm
 // ([Sources.Compile]). The project contains no compiled files, so building the page needs the go
 // command. The page embeds the module as gzip in base64.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package playground
 
 import (

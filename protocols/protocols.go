@@ -4,8 +4,6 @@
 // Each protocol begins with a comment that has its title on the first line, then a directive with
 // an interesting failure model, then a description. Files without a directive are include files.
 // The directives of the series consensus leave EOT and EFF to Molly.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package protocols
 
 import (

@@ -46,6 +46,4 @@
 // fit on a slide, and counts the other messages and state changes in a [Fold].
 //
 // The package neither parses programs nor draws diagrams.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package provenance

@@ -3,8 +3,6 @@
 //
 // The verdicts depend neither on the order of the searches nor on the results of earlier sweeps.
 //
-// This package is low-level; docs/library.md lists the packages that most users need.
-//
 // For the loop that the paper runs under each failure model, see the example
 // LineageDrivenFaultInjection of package [molly/provenance].
 package sweep

@@ -6,7 +6,6 @@ import (
 
 	"molly/circuit"
 	"molly/circuit/bdd"
-	"molly/datalog"
 	"molly/failure"
 )
 
@@ -33,20 +32,11 @@ func Total(byFaults []*big.Int) *big.Int {
 	return sum
 }
 
-// Count counts the admissible scenarios that violate the invariant. It uses the options of
-// [NewWorld] and Progress. maxNodes limits the BDD; 0 means bdd.DefaultMaxNodes.
+// Count counts the admissible scenarios that violate the invariant. It uses only o.Progress. maxNodes
+// limits the BDD; 0 means bdd.DefaultMaxNodes.
 //
 // It fails with a *ProgramError, an *InternalError, an *eval.LimitError, a *bdd.TooLargeError or
 // the context's error.
-func Count(ctx context.Context, p *datalog.Program, o Options, maxNodes int) (*Tally, error) {
-	w, err := NewSearchWorld(ctx, p, o)
-	if err != nil {
-		return nil, err
-	}
-	return w.Count(ctx, o, maxNodes)
-}
-
-// Count is like the function [Count] but reuses w. It uses only o.Progress.
 func (w *World) Count(ctx context.Context, o Options, maxNodes int) (*Tally, error) {
 	s := w.begin(ctx, o)
 	free, err := s.begin()

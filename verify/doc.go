@@ -1,5 +1,5 @@
 // Package verify searches a failure model for an execution that violates the invariant, or proves
-// that there is none. It is low-level: most users need only package molly.
+// that there is none.
 //
 // A strategy chooses the next scenario to run, or proves that none is left. Running, invariant
 // checking, minimization and progress reporting are shared.
@@ -22,6 +22,6 @@
 // failure.Scenario.Compare. They can also list all minimal counterexamples, optionally grouped by
 // symmetry.
 //
-// [Count] counts the violating scenarios. [Hypotheses] derives candidate faults from the
+// [World.Count] counts the violating scenarios. [World.Hypotheses] derives candidate faults from the
 // failure-free run and classifies rules and messages (support.go, role.go).
 package verify

@@ -95,19 +95,9 @@ func (f Fate) MarshalText() ([]byte, error) { return []byte(hyphenate(string(f))
 // Hypotheses derives candidate scenarios from the lineage of the failure-free run and runs them.
 // negation selects how the formula treats negated premises; with Exact, the formula is the
 // complement of the invariant's justification. limit is the maximum number of hypotheses, or 0 for
-// no limit. o.Strategy and o.Width are ignored.
+// no limit. It uses only o.MaxExecutions and o.Progress.
 //
 // It fails like [Verify]. If a resource limit ends the search, the report is partial.
-func Hypotheses(ctx context.Context, p *datalog.Program, o Options, negation provenance.Negation, limit int) (*HazardReport, error) {
-	w, err := NewSearchWorld(ctx, p, o)
-	if err != nil {
-		return nil, err
-	}
-	return w.Hypotheses(ctx, o, negation, limit)
-}
-
-// Hypotheses is like the function [Hypotheses] but reuses w. It uses only o.MaxExecutions and
-// o.Progress.
 func (w *World) Hypotheses(ctx context.Context, o Options, negation provenance.Negation, limit int) (*HazardReport, error) {
 	if negation != provenance.Exact {
 		if err := w.supportsInexact(); err != nil {

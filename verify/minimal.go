@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"molly/circuit"
-	"molly/datalog"
 	"molly/failure"
 	"molly/hazard"
 )
@@ -19,19 +18,10 @@ type Minimality struct {
 }
 
 // Minimal runs one scenario and checks whether it is a minimal counterexample, without listing them
-// all as Options.All does. It uses the options Spec, Nodes, Solver, Outcomes and MaxFacts.
+// all as Options.All does. It uses only o.Progress.
 //
 // It fails with a *ProgramError, an *InternalError, an *eval.LimitError or the context's error, or
 // if the scenario is not admissible.
-func Minimal(ctx context.Context, p *datalog.Program, o Options, sc failure.Scenario) (*Minimality, error) {
-	w, err := NewSearchWorld(ctx, p, o)
-	if err != nil {
-		return nil, err
-	}
-	return w.Minimal(ctx, o, sc)
-}
-
-// Minimal is like the function [Minimal] but reuses w. It uses only o.Progress.
 func (w *World) Minimal(ctx context.Context, o Options, sc failure.Scenario) (*Minimality, error) {
 	s := w.begin(ctx, o)
 	if err := sc.Admissible(s.options.Spec, s.options.Nodes); err != nil {

@@ -11,6 +11,4 @@
 //	view        converts a run to a trace, and an explanation to a graph
 //	sample      selects the executions of a search to show
 //	report      writes a page with a verdict and its executions
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package viz

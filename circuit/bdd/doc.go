@@ -28,6 +28,4 @@
 //
 // A diagram or pass that exceeds its limit returns a [*TooLargeError]. Results do not depend on map
 // order or the number of cores.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package bdd

@@ -170,7 +170,7 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 		}
 	}
 	return t.accept(k, k.outdated("verify", c.Verdict == certify.Counterexample), out, func() error {
-		return text.CheckedFor(&t.Out, t.style, program.Name(), program.Datalog(), c, cnf, lrat)
+		return text.Checked(&t.Out, t.style, program.Name(), program.Datalog(), c, cnf, lrat)
 	})
 }
 

@@ -289,7 +289,7 @@ func gitLab(t *testing.T, page string, names ...string) {
 // Every verdict code has a section for SARIF output to link to. Lint codes are in docs/lint.md.
 func TestCodesHaveSections(t *testing.T) {
 	page := readPage(t, "docs/ci.md")
-	for _, code := range []string{text.CodeCounterexample, text.CodeExpectation, text.CodeUndecided, text.CodeChanged, text.CodeViolated, string(replay.Gone), string(replay.Differs), string(replay.Unreadable), "other"} {
+	for _, code := range []string{text.CodeCounterexample, text.CodeExpectation, text.CodeUndecided, text.CodeChanged, string(replay.Violated), string(replay.Gone), string(replay.Differs), string(replay.Unreadable), "other"} {
 		if !strings.Contains(page, "\n### "+code+"\n") {
 			t.Errorf("docs/ci.md has no section on %s", code)
 		}

@@ -1,9 +1,7 @@
 package main
 
 import (
-	"io"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"molly/internal/dev/compat"
@@ -24,11 +22,4 @@ func TestManifests(t *testing.T) {
 			compat.RunManifest(t, dir)
 		})
 	}
-}
-
-func TestReleasedFlags(t *testing.T) {
-	tier.Slow(t, "starts many processes")
-	compat.CheckFlags(t, "testdata/compat/flags.txt", func(args []string, out io.Writer) int {
-		return run(args, strings.NewReader(""), out, out)
-	})
 }

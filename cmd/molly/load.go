@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"io/fs"
 
 	"github.com/spf13/cobra"
 
@@ -18,6 +19,7 @@ type sources struct {
 	include []string
 	define  []string
 	json    bool
+	open    func(string) (fs.File, error) // see molly.Sources.Open
 
 	invariants []string
 }
@@ -48,7 +50,7 @@ func options(s flagvalue.Setting, o verify.Options) molly.Options {
 
 // read loads the files as one program. The error is a *molly.LoadError or the context's.
 func (t *tool) read(s sources, files []string) (*molly.Program, error) {
-	return molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin}.Load(t.Context(), files...)
+	return molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin, Open: s.open}.Load(t.Context(), files...)
 }
 
 // load is like read, but prints the program's errors and applies --invariant. The caller prints the

@@ -25,6 +25,7 @@ import (
 	"molly/internal/dev/bundled"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/front/render/nodejson"
 	"molly/node"
 	"molly/node/trace"
 	"molly/verify/expect"
@@ -200,7 +201,7 @@ func TestOutputFitsSchema(t *testing.T) {
 			{Expectation: expect.Expectation{Nodes: []string{"a"}, Verdict: expect.Certified}, Undecided: time.Second, Certificate: expect.Certificate{File: "certificates/late/4-2-0.cert"}},
 		},
 	}}, nil)
-	j.encode(t, "replay", wire.NewReplay([]*replay.Result{{
+	j.encode(t, "replay", nodejson.NewReplay([]*replay.Result{{
 		File:       replay.File{Name: "a.trace", Trace: &trace.Trace{Header: trace.Header{System: "lock", Expect: trace.ExpectNone}, Records: []trace.Record{{N: 0}}}},
 		Status:     replay.Differs,
 		Difference: &trace.Difference{N: 0, What: "the type", Recorded: "Lock", Now: "Unlock"}, Skipped: 1, Accepted: true,
@@ -216,18 +217,18 @@ func TestOutputFitsSchema(t *testing.T) {
 	j.encode(t, "test", late)
 	none := map[string]bool{}
 	other := node.Violation{Fingerprint: "p", Text: "p holds", Nodes: []int{0}}
-	j.encode(t, "fuzz", wire.NewFuzz([]string{"lock"}, 1, []string{"a"}, &fuzz.Result{
+	j.encode(t, "fuzz", nodejson.NewFuzz([]string{"lock"}, 1, []string{"a"}, &fuzz.Result{
 		Coverage: &node.Coverage{
 			Messages: none, Timers: none, Operations: none, Conditions: none,
 			Warnings: map[string]bool{"unknown key": true},
 		},
 		Broken: 1, WhyBroken: "exit status 2", Violations: []*fuzz.Violation{{Violation: other, Differs: &trace.Difference{What: "the type"}}},
 	}, nil, time.Second))
-	j.encode(t, "explore", wire.NewExplore(&explore.Result{
+	j.encode(t, "explore", nodejson.NewExplore(&explore.Result{
 		Method: explore.ByStates, Identity: "a is a process", Uncached: "a checker reads the order of events",
 		ClockProbed: true,
 	}, "certified", "", "unordered links", []string{"lock"}))
-	j.encode(t, "minimize", wire.NewMinimize("long.trace", "", &reduce.Result{
+	j.encode(t, "minimize", nodejson.NewMinimize("long.trace", "", &reduce.Result{
 		Trace: &trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Records: []trace.Record{{Do: node.Start, Node: "a"}}}, Violation: &other,
 		Stages: []reduce.Stage{{Name: "initial"}}, Pace: []reduce.Pace{{}}, Left: []reduce.Left{{Violation: &other}},
 	}))
@@ -263,12 +264,12 @@ func TestOutputFitsSchema(t *testing.T) {
 	j.encode(t, "check-certificate", wire.CheckCertificate{
 		Schema: wire.Schema, Valid: true, Eventual: &wire.Eventual{Caps: "term=2"},
 	})
-	j.encode(t, "live", wire.Live{
-		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &wire.LiveQuantiles{}, Assertions: map[string]bool{"a": true}, Untried: []string{"kill"},
+	j.encode(t, "live", nodejson.Live{
+		Schema: wire.Schema, Verdict: "failed", Search: &nodejson.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &nodejson.LiveQuantiles{}, Assertions: map[string]bool{"a": true}, Untried: []string{"kill"},
 			Ineffective: 1, ServiceMessages: 1,
-			Inconclusive: []wire.LiveInconclusive{{File: "inconclusive-1.live"}}},
+			Inconclusive: []nodejson.LiveInconclusive{{File: "inconclusive-1.live"}}},
 		Store:    "store",
-		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Witnesses: []string{}, Effects: []string{""}, Messages: []string{""}, Unconfirmed: true, Rates: []wire.LiveRate{{}}}},
+		Failures: []nodejson.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Witnesses: []string{}, Effects: []string{""}, Messages: []string{""}, Unconfirmed: true, Rates: []nodejson.LiveRate{{}}}},
 	})
 	for name, def := range j.defs {
 		properties, _ := def["properties"].(map[string]any)
@@ -288,11 +289,11 @@ func TestOutputFitsSchema(t *testing.T) {
 func TestSchemaIsStrict(t *testing.T) {
 	j := newJudge(t)
 	for _, text := range []string{
-		`{"schema":4,"ok":true,"diagnostics":[],"more":1}`,
+		`{"schema":5,"ok":true,"diagnostics":[],"more":1}`,
 		`{"schema":2,"ok":true,"diagnostics":[]}`,
-		`{"schema":4,"ok":true,"diagnostics":null}`,
-		`{"schema":4,"ok":true}`,
-		`{"schema":4,"ok":true,"diagnostics":[{"severity":"remark","code":"x","message":"x","width":1}]}`,
+		`{"schema":5,"ok":true,"diagnostics":null}`,
+		`{"schema":5,"ok":true}`,
+		`{"schema":5,"ok":true,"diagnostics":[{"severity":"remark","code":"x","message":"x","width":1}]}`,
 	} {
 		var document any
 		if err := json.Unmarshal([]byte(text), &document); err != nil {

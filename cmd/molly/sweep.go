@@ -61,8 +61,6 @@ func (t *tool) sweepCommand() *cobra.Command {
 	chooseOutcomes(c, &f.options.Outcomes)
 	registerSizeLimits(c, &f.options.MaxFacts)
 	process.TimeFlag(c)
-	flags.Var(flagvalue.Former{Flag: flags.Lookup("timeout")}, "for", "alias for --timeout")
-	flags.Lookup("for").Hidden = true
 	f.picture.Register(c, "the first counterexample")
 	f.picture.RegisterSize(c)
 	f.page.register(c, "the first counterexample")

@@ -345,21 +345,3 @@ func (t *tool) loadTests(ctx context.Context, s sources, dirs []string) ([]*expe
 	}
 	return list, err
 }
-
-// goFlags rewrites -run and -junit to their long forms, so that molly test accepts them as go test
-// does.
-func goFlags(args []string) []string {
-	if len(args) == 0 || args[0] != "test" {
-		return args
-	}
-	list := slices.Clone(args)
-	for i, a := range list {
-		switch name, _, _ := strings.Cut(a, "="); name {
-		case "--":
-			return list
-		case "-run", "-junit":
-			list[i] = "-" + a
-		}
-	}
-	return list
-}

@@ -46,7 +46,7 @@ func newTool(p *process.Process) *tool {
 // run runs a command line and returns the exit code.
 func run(args []string, stdin io.Reader, stdout, stderr io.Writer) (code int) {
 	t := newTool(process.New("molly", stdin, stdout, stderr))
-	t.args = bareTwice(goFlags(args))
+	t.args = bareTwice(args)
 	return t.Run(func(context.Context) int {
 		return t.Execute(t.rootCommand(), t.args, classify)
 	}, t.Abandon)

@@ -81,6 +81,7 @@ func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []
 	}
 	terminal.Clear(w.tool.Stdout)
 	t, flags := newTool(w.tool.Within(w.command.Context())), w.flags
+	flags.sources.open = watcher.Open
 	for _, file := range w.files { // the loader adds all other paths, if the round gets that far
 		watcher.Add(file)
 	}
@@ -155,7 +156,7 @@ func (r *report) standing() *verify.Verdict {
 
 // checkExpectations checks the files' expect comments.
 func (t *tool) checkExpectations(s sources, files []string) error {
-	list, err := molly.Sources{Include: s.include, Define: s.define}.Tests(t.Context(), nil, files...)
+	list, err := molly.Sources{Include: s.include, Define: s.define, Open: s.open}.Tests(t.Context(), nil, files...)
 	if isError[*molly.NoTestsError](err) {
 		return nil
 	}

@@ -4,8 +4,6 @@
 //
 // A rule instance with an undefined expression does not exist. The binding literal is always in the
 // body, even for an expression in a negation or the head, so an engine only has to let it fail.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package flat
 
 import (

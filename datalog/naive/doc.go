@@ -12,6 +12,4 @@
 // overflowing expressions.
 //
 // The package neither searches scenarios nor explains absent tuples.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package naive

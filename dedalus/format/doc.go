@@ -5,6 +5,4 @@
 // The text is converted to rows: lines of code with their trailing comments. Each clause uses the
 // first layout that fits (clause.go) and is written token by token (writer.go). Trailing comments
 // are then aligned in columns (row.go).
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package format

@@ -4,8 +4,6 @@
 // The classes come from the tokens and roles of package dedalus/syntax, even for invalid programs.
 // The grammars in editors/ are tested against them. A page needs the output of Text.HTML and the
 // CSS of Style.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package highlight
 
 import (

@@ -15,8 +15,6 @@
 //   - crashed-state, hidden-wait, key-conflict, no-node, racing-updates, silent-node: the warnings of a search.
 //
 // A program without a complete directive is not evaluated.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package lint
 
 import (

@@ -15,6 +15,4 @@
 // on. Its negation reads a snapshot relation, which is empty before time 5 and then holds what p
 // held. And a computed head column is also a column of the firing, so there is no firing if it is
 // undefined.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package rewrite

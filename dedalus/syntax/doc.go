@@ -8,6 +8,4 @@
 // names in a clause. They need only tokens, so they also work while a clause is being typed.
 //
 // The grammar accepts slightly more than the language; package dedalus reports the rest.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package syntax

@@ -11,8 +11,6 @@
 //
 // The candidates come from a fixed seed and the answers are exact, so the result does not depend on
 // which models the solver returns.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package satsweep
 
 import (

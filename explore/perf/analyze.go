@@ -1,8 +1,6 @@
 // Package perf finds latent performance bugs: schedules in which a system reaches its goal much
 // later than usual. It simulates nodes in virtual time and explains the slowest run, following
 // MacePC (Killian et al., FSE 2010). See docs/searching.md.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package perf
 
 import (

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mattn/go-runewidth"
+
 	"molly/explore/schedule"
 	"molly/internal/base/numeral"
 	"molly/node"
@@ -99,17 +101,14 @@ func (r *Result) differs() string {
 	return text + "; " + r.followed()
 }
 
-// maxText bounds the characters quoted from a differing value.
+// maxText bounds the columns quoted from a differing value.
 const maxText = 120
 
 func short(text string) string {
 	if text == "" {
 		return "nothing"
 	}
-	if list := []rune(text); len(list) > maxText {
-		return string(list[:maxText]) + "…"
-	}
-	return text
+	return runewidth.Truncate(text, maxText+1, "…")
 }
 
 // matchedBy names the part of a message that each level compares.

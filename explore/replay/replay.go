@@ -3,8 +3,6 @@
 //
 // A trace is replayed exactly, by event IDs, as far as possible. After a code change alters the
 // messages, replay continues with similar items, as in package schedule.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package replay
 
 import (

@@ -2,8 +2,6 @@
 // et al. 2016, §3.2.1). External events are repeated as recorded. Each internal event takes a
 // pending message or timer that matches the recorded one, or is skipped. Unexpected items are never
 // delivered.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package schedule
 
 import (

@@ -14,6 +14,4 @@
 //
 // docs/internals/exports.md explains the output. clingo silently wraps integers beyond 32 bits, so
 // the caller must reject them first (verify.Fit32).
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package asp

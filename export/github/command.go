@@ -1,8 +1,6 @@
 // Package github writes diagnostics as GitHub Actions workflow commands, which appear as
 // annotations on changed files. The format is at
 // https://docs.github.com/actions/reference/workflow-commands-for-github-actions.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package github
 
 import (

@@ -1,8 +1,6 @@
 // Package itf writes a run in the Informal Trace Format, which Apalache defines and tools for
 // TLA+ and Quint show (https://apalache-mc.org/docs/adr/015adr-trace.html): a state for each
 // time, with a variable for each relation.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package itf
 
 import (

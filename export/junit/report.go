@@ -1,7 +1,5 @@
 // Package junit writes JUnit XML for CI systems: suites of cases that pass, fail, have an error or
 // are skipped.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package junit
 
 import (

@@ -7,8 +7,6 @@
 //	run_N_post_provenance.json    the lineage of post
 //
 // Values are unquoted text. The time is the last column of each tuple.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package prototype
 
 import "molly/viz/scene"

@@ -15,6 +15,7 @@ import (
 	"molly/export/sarif"
 	"molly/failure"
 	"molly/internal/dev/sarifschema"
+	"molly/internal/front/render/sariflog"
 	"molly/verify"
 )
 
@@ -183,7 +184,7 @@ func TestBraces(t *testing.T) {
 			Notes: []dedalus.Note{{Text: "note {0}"}},
 			Fixes: []dedalus.Fix{{Title: "title {0}", Edits: []dedalus.Edit{{Pos: at, Text: "edit {0}"}}}},
 		},
-		Flow: "flow {0}", Steps: []sarif.Step{{Kind: sarif.FaultStep, Text: "step {0}"}},
+		Flow: "flow {0}", Steps: []sariflog.Step{{Kind: sariflog.FaultStep, Text: "step {0}"}},
 	}
 	got := written(t, schema(t), sarif.New(sarif.Tool{}, []sarif.Finding{f}, sarif.Ending{Text: "end {0}"}))
 	for _, want := range []string{
@@ -210,7 +211,7 @@ func TestLongFlow(t *testing.T) {
 	} {
 		f := sarif.Finding{Flow: "run"}
 		for i := range c.steps {
-			f.Steps = append(f.Steps, sarif.Step{Decides: i < c.faults})
+			f.Steps = append(f.Steps, sariflog.Step{Decides: i < c.faults})
 		}
 		flow := sarif.New(sarif.Tool{}, []sarif.Finding{f}, sarif.Ending{}).Runs[0].Results[0].CodeFlows[0]
 		list := flow.ThreadFlows[0].Locations

@@ -9,16 +9,17 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/front/render/sariflog"
 	"molly/verify"
 	"molly/verify/expect"
 )
 
 // Steps lists the events of an execution in time order: its faults, its messages with their fates,
 // and finally its violations.
-func Steps(p *dedalus.Program, x *verify.Judged) []Step {
-	var list []Step
+func Steps(p *dedalus.Program, x *verify.Judged) []sariflog.Step {
+	var list []sariflog.Step
 	for _, f := range x.Run.Scenario {
-		list = append(list, Step{Kind: FaultStep, Time: f.Time, Text: x.Run.Scenario.DescribeFault(f), Decides: true})
+		list = append(list, sariflog.Step{Kind: sariflog.FaultStep, Time: f.Time, Text: x.Run.Scenario.DescribeFault(f), Decides: true})
 	}
 	d := p.Datalog()
 	for _, m := range x.Run.Messages() {
@@ -29,16 +30,16 @@ func Steps(p *dedalus.Program, x *verify.Judged) []Step {
 			decides = decides || len(delivery.Faults()) > 0
 		}
 		at := d.Rules[m.Rule].Pos
-		list = append(list, Step{
-			Kind: MessageStep, Time: m.Sent, Pos: at, Line: p.Line(at), Decides: decides,
+		list = append(list, sariflog.Step{
+			Kind: sariflog.MessageStep, Time: m.Sent, Pos: at, Line: p.Line(at), Decides: decides,
 			Text: fmt.Sprintf("%s sends %s to %s at %d: %s", location(m.From), datalog.FormatTuple(d.SourceName(m.Relation), m.Args), location(m.To), m.Sent, strings.Join(fates, "; ")),
 		})
 	}
-	slices.SortStableFunc(list, func(a, b Step) int { return cmp.Compare(a.Time, b.Time) })
+	slices.SortStableFunc(list, func(a, b sariflog.Step) int { return cmp.Compare(a.Time, b.Time) })
 	for _, v := range x.Violated {
 		at := v.Defined(d)
 		time := v.Written()[0].Time
-		list = append(list, Step{Kind: ViolationStep, Time: time, Pos: at, Line: p.Line(at), Text: fmt.Sprintf("at %d: %s", time, v.Describe(d)), Decides: true})
+		list = append(list, sariflog.Step{Kind: sariflog.ViolationStep, Time: time, Pos: at, Line: p.Line(at), Text: fmt.Sprintf("at %d: %s", time, v.Describe(d)), Decides: true})
 	}
 	return list
 }

@@ -1,8 +1,6 @@
 // Package shiviz writes a run as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/): the
 // events of each node, with vector clocks. Each round of a node is one event, preceded by a start
 // event.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package shiviz
 
 import (

@@ -11,6 +11,4 @@
 //
 // docs/internals/exports.md explains the output. Not every Soufflé build has integers beyond 32 bits,
 // so the caller must reject them first (verify.Fit32Run).
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package souffle

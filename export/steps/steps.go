@@ -1,7 +1,5 @@
 // Package steps exports a recorded execution of asynchronous nodes to ShiViz and to the Informal
 // Trace Format.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package steps
 
 import (
@@ -14,9 +12,6 @@ import (
 	"molly/node"
 	"molly/node/trace"
 )
-
-// Parser is the regular expression with which ShiViz reads the log.
-const Parser = viewer.ShiVizParser
 
 // ShiViz writes the events of the nodes with their vector clocks, after the expression that parses
 // them. It omits events that no node takes part in, such as drops.

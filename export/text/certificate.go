@@ -46,16 +46,9 @@ func NoCertificate(err error) string {
 	return err.Error()
 }
 
-// Checked prints that a certificate is valid and what it proves. It also prints the clause and
-// proof files, if they have names.
-//
-// Deprecated: Use [CheckedFor], which can describe transient relations.
-func Checked(w io.Writer, style Style, program string, c *certify.Certificate, clauses, proof File) error {
-	return CheckedFor(w, style, program, nil, c, clauses, proof)
-}
-
-// CheckedFor is like [Checked], but also names the transient relations of the program, unless that is nil.
-func CheckedFor(w io.Writer, style Style, program string, source *datalog.Program, c *certify.Certificate, clauses, proof File) error {
+// Checked prints that a certificate is valid and what it proves, with the transient relations of source
+// unless that is nil. It also prints the clause and proof files, if they have names.
+func Checked(w io.Writer, style Style, program string, source *datalog.Program, c *certify.Certificate, clauses, proof File) error {
 	var transients []datalog.Transient
 	if source != nil {
 		transients = source.Transients

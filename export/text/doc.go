@@ -7,6 +7,4 @@
 //
 // Descriptions that HTML reports share are in the packages of their data: failure for faults,
 // verify for violations and provenance for causes.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package text

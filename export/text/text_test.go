@@ -317,13 +317,17 @@ func TestHazardAndCount(t *testing.T) {
 	spec := failure.Spec{EOT: 4, EFF: 2, Crashes: 1}
 	for _, s := range []text.Subject{g.shipped("delivery/retry", spec), g.written(onlyCrashes, spec, "a", "b"), g.written(onlyCrashes, failure.Spec{EOT: 3}, "a", "b"), g.shipped("delivery/counter", failure.Spec{EOT: 6, EFF: 4, Twice: true})} {
 		o := verify.Options{Spec: s.Spec, Nodes: s.Nodes}
-		r, err := verify.Hypotheses(t.Context(), s.Program, o, provenance.Exact, 3)
+		w, err := verify.NewSearchWorld(t.Context(), s.Program, o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := w.Hypotheses(t.Context(), o, provenance.Exact, 3)
 		if r == nil {
 			t.Fatal(err)
 		}
 		g.title("hazard of %s", s.Name())
 		g.do(text.Hazard(g, text.Style{}, s, r))
-		tally, err := verify.Count(t.Context(), s.Program, o, 0)
+		tally, err := w.Count(t.Context(), o, 0)
 		g.do(err)
 		chances, err := tally.Curve(t.Context(), []string{"0.01"}, verify.Rates{Crash: "0.1"})
 		g.do(err)
@@ -400,8 +404,8 @@ func TestOthers(t *testing.T) {
 	g.do(text.Certificate(g, text.Style{}, s, file, context.DeadlineExceeded))
 	g.do(text.Certificate(g, text.Style{}, s, file, errors.New("time limit exceeded")))
 	question := certify.Question{Nodes: s.Nodes, Spec: s.Spec, Outcomes: certify.FailureFree}
-	g.do(text.Checked(g, text.Style{}, s.Name(), &certify.Certificate{Question: question, Verdict: certify.Certified, Vacuous: true}, text.File{}, text.File{}))
-	g.do(text.Checked(g, text.Style{}, s.Name(), &certify.Certificate{Question: question, Verdict: certify.Counterexample, Violated: []string{"p(1)", "p(2)"}}, text.File{Name: "ack.cnf", Bytes: 2}, text.File{Name: "ack.lrat", Bytes: 3}))
+	g.do(text.Checked(g, text.Style{}, s.Name(), nil, &certify.Certificate{Question: question, Verdict: certify.Certified, Vacuous: true}, text.File{}, text.File{}))
+	g.do(text.Checked(g, text.Style{}, s.Name(), nil, &certify.Certificate{Question: question, Verdict: certify.Counterexample, Violated: []string{"p(1)", "p(2)"}}, text.File{Name: "ack.cnf", Bytes: 2}, text.File{Name: "ack.lrat", Bytes: 3}))
 	g.do(text.Invalid(g, text.Style{}, "the seal is broken"))
 	g.title("a program without errors")
 	g.do(text.Sound(g, text.Style{}, s.Program, 1))

@@ -4,7 +4,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"molly/dedalus"
 	"molly/internal/spec/roles"
@@ -97,13 +96,13 @@ func (p *printer) columns(cells [][]string) {
 	widths := make([]int, len(cells[0]))
 	for _, row := range cells {
 		for i, cell := range row {
-			widths[i] = max(widths[i], utf8.RuneCountInString(cell))
+			widths[i] = max(widths[i], columns(cell))
 		}
 	}
 	for number, row := range cells {
 		var line strings.Builder
 		for i, cell := range row {
-			padding := strings.Repeat(" ", widths[i]+2-utf8.RuneCountInString(cell))
+			padding := strings.Repeat(" ", widths[i]+2-columns(cell))
 			word, _, _ := strings.Cut(cell, " ")
 			word = strings.TrimRight(word, ":*")
 			if number == 0 {

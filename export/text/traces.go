@@ -6,34 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"molly/dedalus"
 	"molly/explore/replay"
 	"molly/internal/base/numeral"
 	"molly/internal/front/render/nodetext"
-	"molly/node"
 )
-
-// CodeViolated is the diagnostic code for a trace with a violation. Other trace diagnostics also
-// use their status as the code.
-const CodeViolated = string(replay.Violated)
-
-// Violated returns the diagnostic for a violation after event n. file is the saved trace, or "".
-func Violated(file string, n int, v *node.Violation) dedalus.Diagnostic {
-	return nodetext.Violated("molly", file, n, v)
-}
-
-// Replayed returns the diagnostic for a trace that failed or is undecided.
-func Replayed(r *replay.Result) (d dedalus.Diagnostic, ok bool) {
-	return nodetext.Replayed("molly", r)
-}
 
 // ReplayCommand returns the command line that replays a trace.
 func ReplayCommand(r *replay.Result) string { return nodetext.ReplayCommand("molly", r) }
-
-// Traces returns a table for replay results.
-func Traces(w io.Writer, style Style, files []replay.File) *replay.Table {
-	return nodetext.Traces(w, style.Colour, files)
-}
 
 // Traced prints the result of a trace in a test run, if it is unexpected or verbose is set.
 func Traced(w io.Writer, style Style, r *replay.Result, verbose bool) error {

@@ -11,9 +11,6 @@ import (
 // screenWidth limits the lines of a verdict without a counterexample, except those with a command.
 const screenWidth = 100
 
-// commandPattern matches the result of [Subject.Command], which must stay on one line to be copied.
-var commandPattern = regexp.MustCompile(`molly \w+ .* --nodes `)
-
 // wordPattern matches a word. Quoted names, bounds and short tuples count as part of one word.
 var wordPattern = regexp.MustCompile(`(?:"[^"]{0,60}"|⟨[^⟩]{0,80}⟩|\([^()]{0,40}\)|\S)+`)
 
@@ -24,10 +21,11 @@ func columns(s string) int { return text.StringWidthWithoutEscSequences(s) }
 func padded(s string, width int) string { return s + strings.Repeat(" ", max(width-columns(s), 0)) }
 
 // wrapf prints a line after a prefix, and continues it on further lines with a deeper indent.
+// A command must stay on one line to be copied, so it goes into the field Command of a statement instead.
 func (p *printer) wrapf(prefix, format string, args ...any) {
 	rest := fmt.Sprintf(format, args...)
 	hanging := padded("", columns(prefix)+2)
-	for columns(prefix+rest) > screenWidth && !commandPattern.MatchString(rest) {
+	for columns(prefix+rest) > screenWidth {
 		end := lineEnd(rest, screenWidth-columns(prefix))
 		if end == len(rest) {
 			break

@@ -33,7 +33,7 @@ func TestBaseline(t *testing.T) {
 		t.Errorf("%v, %v", got, err)
 	}
 	for file, want := range map[string]string{
-		"": "not a baseline", "{}": "not a baseline", "[]": "not a baseline", "hello": "not a baseline", `{"schema":4,"ok":true}`: "not a baseline",
+		"": "not a baseline", "{}": "not a baseline", "[]": "not a baseline", "hello": "not a baseline", `{"schema":5,"ok":true}`: "not a baseline",
 		"{\n,": "line 2", `{"baseline":1,"verdicts":[{}]}`: "entry 1 needs",
 		`{"baseline":2,"verdicts":[]}`: "version 2", `{"baseline":1,"verdicts":7}`: "not a baseline",
 	} {

@@ -28,10 +28,6 @@ type CheckCertificate struct {
 	Unbounded       *Unbounded      `json:"unbounded,omitempty"`         // present for a certificate from prove; eot and eff of spec are then 0
 	Eventual        *Eventual       `json:"eventual,omitempty"`          // present instead of unbounded if the recovery time is unknown
 	Scope           *ProofScope     `json:"scope,omitempty"`             // present for a certificate from prove
-
-	Vacuous  bool      `json:"vacuous"`            // for readers of schema 2: the negation of owed_failure_free; false if the certificate is invalid
-	Faults   *[]string `json:"faults,omitempty"`   // for readers of schema 2: the faults of counterexample, as text
-	Violated *[]string `json:"violated,omitempty"` // for readers of schema 2: the violated tuples of counterexample, as text
 }
 
 // Written is a file that a command wrote, or the reason why it did not.
@@ -61,14 +57,9 @@ func ValidCertificate(p *datalog.Program, c *certify.Certificate, cnf, lrat *Wri
 	out := CheckCertificate{
 		Schema: Schema, Valid: true, Verdict: verify.Kind(c.Verdict), Spec: &spec, Outcomes: c.Outcomes, Invariant: c.Invariant,
 		OwedFailureFree: &owed, CNF: cnf, LRAT: lrat,
-		Vacuous: c.Vacuous,
 	}
 	if c.Verdict != certify.Counterexample {
 		return out, nil
-	}
-	out.Violated = &c.Violated
-	if len(c.Faults) > 0 { // pointers keep the struct comparable
-		out.Faults = &c.Faults
 	}
 	p, err := c.WithChoices(p)
 	if err != nil {

@@ -2,8 +2,6 @@
 // build them. docs/json.md describes them.
 //
 // Each result is one document on one line, with the key schema set to [Schema].
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package wire
 
 import (

@@ -56,10 +56,6 @@ type Node struct {
 	// per tuple and one failing premise per blocked rule
 	Reason   bool                `json:"reason,omitempty"`
 	Children []provenance.NodeID `json:"children,omitempty"` // the nodes that it depends on
-
-	Args []*datalog.Value `json:"args,omitempty"` // a copy of tuple, for readers of schema 2
-	File string           `json:"file,omitempty"` // a copy of position.file, for readers of schema 2
-	Line int              `json:"line,omitempty"` // a copy of position.line, for readers of schema 2
 }
 
 // Rule is a rule of the program.
@@ -67,9 +63,6 @@ type Rule struct {
 	ID       int       `json:"id"`                 // its number, from 0
 	Position *Position `json:"position,omitempty"` // source position
 	Text     string    `json:"text"`               // the formatted rule
-
-	File string `json:"file,omitempty"` // a copy of position.file, for readers of schema 2
-	Line int    `json:"line,omitempty"` // a copy of position.line, for readers of schema 2
 }
 
 // Fault is a single fault or a chosen input.
@@ -136,7 +129,7 @@ func newNode(g *provenance.Graph, id provenance.NodeID) Node {
 	}
 	switch n.Kind {
 	case provenance.Given, provenance.Stated, provenance.Unchosen:
-		j.Position, j.File, j.Line = newPosition(n.Pos), n.Pos.File, n.Pos.Line
+		j.Position = newPosition(n.Pos)
 	case provenance.Arrived, provenance.Lost, provenance.NoNode, provenance.OtherTime:
 		j.From, j.To = plain(n.From), plain(n.To)
 	case provenance.Down, provenance.Up:
@@ -187,11 +180,10 @@ func (j *Node) setTuple(p *datalog.Program, n *provenance.Node) {
 	for _, v := range n.Args {
 		j.Tuple = append(j.Tuple, plain(v))
 	}
-	j.Args = j.Tuple
 }
 
 func newRule(p *datalog.Program, r *datalog.Rule) Rule {
-	return Rule{ID: r.ID, Position: newPosition(r.Pos), Text: p.SourceRule(r), File: r.Pos.File, Line: r.Pos.Line}
+	return Rule{ID: r.ID, Position: newPosition(r.Pos), Text: p.SourceRule(r)}
 }
 
 func newFault(f failure.Fault) *Fault {

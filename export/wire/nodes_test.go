@@ -10,7 +10,6 @@ import (
 	"molly/explore/fuzz"
 	"molly/explore/perf"
 	"molly/explore/replay"
-	"molly/export/wire"
 	"molly/internal/front/render/nodejson"
 	"molly/node"
 	"molly/node/trace"
@@ -32,14 +31,14 @@ func TestNodeDocuments(t *testing.T) {
 
 	passed, failed := &replay.Result{Status: replay.OK}, &replay.Result{Status: replay.Violated}
 	passed.Trace, failed.Trace, failed.Violation = &trace.Trace{}, recorded, &bug
-	check(wire.NewReplay([]*replay.Result{passed}), `"ok":true,"traces"`)
-	check(wire.NewReplay([]*replay.Result{failed, passed}), `"ok":false,"traces"`)
+	check(nodejson.NewReplay([]*replay.Result{passed}), `"ok":true,"traces"`)
+	check(nodejson.NewReplay([]*replay.Result{failed, passed}), `"ok":false,"traces"`)
 
 	campaign := &fuzz.Result{Ended: fuzz.AllRuns, Violations: []*fuzz.Violation{{Violation: bug}}}
-	check(wire.NewFuzz(nil, 1, nil, campaign, map[string]string{"split": "saved"}, 2*time.Second),
+	check(nodejson.NewFuzz(nil, 1, nil, campaign, map[string]string{"split": "saved"}, 2*time.Second),
 		`"verdict":"violated"`, `"file":"saved","exact":true`, `"elapsed_s":2,`)
 
-	var explored wire.Explore
+	var explored nodejson.Explore
 	explored.Found(recorded, &explore.Answer{Tried: 1}, true, "")
 	check(explored, `"fingerprint":"split"`, `"least":true,"tried":1`)
 

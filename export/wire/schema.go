@@ -8,6 +8,7 @@ import (
 	"reflect"
 
 	"molly/internal/base/lazy"
+	"molly/internal/front/render/nodejson"
 )
 
 // document lists the types that a command can print.
@@ -31,15 +32,15 @@ var documents = []document{
 	{"coverage", []any{SpecCoverage{}}},
 	{"repair", []any{Repair{}}},
 	{"sweep", []any{Sweep{}, SweepTable{}}},
-	{"fuzz", []any{Fuzz{}}},
-	{"perf", []any{Perf{}}},
-	{"live", []any{Live{}}},
-	{"merge", []any{Fuzz{}, Perf{}, Live{}}},
-	{"minimize", []any{Minimize{}, Live{}}},
-	{"explore", []any{Explore{}}},
+	{"fuzz", []any{nodejson.Fuzz{}}},
+	{"perf", []any{nodejson.Perf{}}},
+	{"live", []any{nodejson.Live{}}},
+	{"merge", []any{nodejson.Fuzz{}, nodejson.Perf{}, nodejson.Live{}}},
+	{"minimize", []any{nodejson.Minimize{}, nodejson.Live{}}},
+	{"explore", []any{nodejson.Explore{}}},
 	{"test", []any{Test{}}},
-	{"replay", []any{Replay{}}},
-	{"trace", []any{Trace{}}},
+	{"replay", []any{nodejson.Replay{}}},
+	{"trace", []any{nodejson.Trace{}}},
 	{"protocols", []any{Protocols{}}},
 	{"version", []any{Version{}}},
 }

@@ -3,6 +3,7 @@ package wire
 import (
 	"molly/explore/replay"
 	"molly/failure"
+	"molly/internal/front/render/nodejson"
 	"molly/verify/expect"
 )
 
@@ -12,7 +13,7 @@ type Test struct {
 	OK     bool       `json:"ok"`    // all expectations hold, and all traces are as expected
 	Files  []TestFile `json:"files"` // files with expectations, in load order
 	// replayed traces, if any
-	Traces []ReplayedTrace `json:"traces,omitempty"`
+	Traces []nodejson.ReplayedTrace `json:"traces,omitempty"`
 	// with --changed, the differences from the baseline
 	Changes []VerdictChange `json:"changes,omitzero"`
 }
@@ -33,13 +34,6 @@ type Expectation struct {
 	Spec     Spec            `json:"spec"`               // the failure model
 	Expected expect.Verdict  `json:"expected"`           // the verdict
 	Faults   *failure.Faults `json:"faults,omitempty"`   // the expected counterexample, if specified
-
-	Line    int            `json:"line,omitempty"`    // a copy of position.line, for readers of schema 2
-	EOT     int            `json:"eot,omitempty"`     // a copy of spec.eot, for readers of schema 2; only in the output of molly protocols
-	EFF     *int           `json:"eff,omitempty"`     // a copy of spec.eff, for readers of schema 2; only in the output of molly protocols
-	Crashes *int           `json:"crashes,omitempty"` // a copy of spec.crashes, for readers of schema 2; only in the output of molly protocols
-	Nodes   []string       `json:"nodes,omitempty"`   // a copy of spec.nodes, for readers of schema 2; only in the output of molly protocols
-	Verdict expect.Verdict `json:"verdict,omitempty"` // a copy of expected, for readers of schema 2; only in the output of molly protocols
 }
 
 // TestedExpectation is an expectation and its result.
@@ -61,16 +55,13 @@ type TestedExpectation struct {
 func NewExpectations(list []expect.Expectation) []Expectation {
 	out := []Expectation{}
 	for _, e := range list {
-		j := newExpectation(e)
-		j.EOT, j.EFF, j.Crashes = e.Spec.EOT, &e.Spec.EFF, &e.Spec.Crashes
-		j.Nodes, j.Verdict = e.Nodes, e.Verdict
-		out = append(out, j)
+		out = append(out, newExpectation(e))
 	}
 	return out
 }
 
 func newExpectation(e expect.Expectation) Expectation {
-	j := Expectation{Position: newPosition(e.Pos), Name: e.Name, Spec: NewSpec(e.Spec, e.Nodes), Expected: e.Verdict, Line: e.Pos.Line}
+	j := Expectation{Position: newPosition(e.Pos), Name: e.Name, Spec: NewSpec(e.Spec, e.Nodes), Expected: e.Verdict}
 	if len(e.Faults) > 0 {
 		j.Faults = faults(e.Faults)
 	}
@@ -96,7 +87,7 @@ func NewTest(list []expect.Tested, traces []*replay.Result) Test {
 		j.Files = append(j.Files, file)
 	}
 	if len(traces) > 0 {
-		all := NewReplay(traces)
+		all := nodejson.NewReplay(traces)
 		j.OK, j.Traces = j.OK && all.OK, all.Traces
 	}
 	return j

@@ -1,5 +1,4 @@
-// Package cnf incrementally encodes fault circuits and a failure model as CNF ([Question]). It is
-// low-level: most users need only package molly.
+// Package cnf incrementally encodes fault circuits and a failure model as CNF ([Question]).
 //
 //  1. Folding: inadmissible fault variables are false, and constants are propagated (fold.go).
 //  2. Encoding: only the cone of influence of a constraint gets solver variables, and only the

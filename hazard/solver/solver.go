@@ -1,5 +1,5 @@
 // Package solver provides one interface to gini, gophersat, the internal CDCL solver and external
-// SAT solvers. [Prove] also produces proofs. It is low-level: most users need only package molly.
+// SAT solvers. [Prove] also produces proofs.
 //
 // Each solver is deterministic: unless a context ends, its answers depend only on the sequence of
 // queries.

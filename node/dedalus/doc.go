@@ -9,6 +9,4 @@
 //
 // A command adds a fact for the node's next step. Its type is the relation, and its body is the
 // argument list.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package dedalus

@@ -10,6 +10,4 @@
 // transfer and retries an unacknowledged snapshot.
 //
 // raft numbers the named nodes from 1. Commands: propose, add, learner, remove, transfer, snapshot.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package etcdraft

@@ -51,7 +51,7 @@ func wrap(tool *cli.Tool, inner *cobra.Command, targetFlags *pflag.FlagSet) *cob
 		if targetFlags.Lookup(f.Name) != nil && !slices.Contains(core, f.Name) {
 			f = &pflag.Flag{
 				Name: "molly-" + f.Name, Shorthand: f.Shorthand, Usage: f.Usage,
-				Value: flagvalue.Former{Flag: f}, NoOptDefVal: f.NoOptDefVal, Annotations: f.Annotations,
+				Value: flagvalue.Alias{Flag: f}, NoOptDefVal: f.NoOptDefVal, Annotations: f.Annotations,
 			}
 		}
 		outer.Flags().AddFlag(f)

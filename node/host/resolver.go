@@ -59,7 +59,7 @@ func (r *resolver) Open(ctx context.Context, own command.Settings, common comman
 		return nil, err
 	}
 	t := &command.Target{
-		Subject: Subject{System: system, Commands: r.target.Commands, Plan: r.target.Plan},
+		Subject: command.Subject{System: system, Commands: r.target.Commands, Plan: r.target.Plan},
 		Close:   func() {},
 		Source:  r.source(),
 	}

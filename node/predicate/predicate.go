@@ -15,8 +15,6 @@
 //	some post("b", _)
 //
 // The condition violation holds once an invariant is violated.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package predicate
 
 import (

@@ -5,6 +5,4 @@
 //
 // A process that cannot start is an error (node.World.Err). One that exits, hangs or breaks the
 // protocol later is a violation, unless Limits.AllowExit is set.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package process

@@ -1,8 +1,6 @@
 // Package raftsafety checks Raft's safety properties (Ongaro and Ousterhout 2014, figure 3) on
 // executions of any implementation: election safety, log matching, leader completeness and state
 // machine safety.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package raftsafety
 
 import (

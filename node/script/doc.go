@@ -20,6 +20,4 @@
 //	show [NODE…]               states, pending messages and timers
 //	why TUPLE                  explain a tuple of a Dedalus program, or its absence
 //	save FILE                  the path so far, as a trace
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package script

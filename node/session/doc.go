@@ -6,6 +6,4 @@
 // have IDs (node.ID). Paths can be saved as traces and loaded from them.
 //
 // [Session.Until] searches from the current state for one in which a predicate holds.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package session

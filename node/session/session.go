@@ -1,7 +1,6 @@
 package session
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -130,14 +129,6 @@ func (x *Session) Travel(to *State) error {
 		x.Current = s
 	}
 	return nil
-}
-
-// Back moves to the parent state.
-func (x *Session) Back() error {
-	if x.Current.Parent == nil {
-		return errors.New("already at the initial state")
-	}
-	return x.Travel(x.Current.Parent)
 }
 
 // Save returns the current path as a trace.

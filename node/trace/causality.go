@@ -57,19 +57,3 @@ func (c *Causality) Before(i, j int) bool {
 	}
 	return false
 }
-
-// Concurrent reports whether neither of two events happened before the other.
-func (c *Causality) Concurrent(i, j int) bool {
-	return i != j && !c.Before(i, j) && !c.Before(j, i)
-}
-
-// Past returns the events that happened before event j, in order.
-func (c *Causality) Past(j int) []int {
-	var list []int
-	for i := range j {
-		if c.Before(i, j) {
-			list = append(list, i)
-		}
-	}
-	return list
-}

@@ -4,6 +4,4 @@
 // A trace file has one JSON object per line: the [Header], then one [Record] per event.
 // docs/internals/formats.md describes it. Replay uses only event IDs (node.ID); the recorded messages and
 // states are for readers, and for finding the first step at which a replay diverges.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package trace

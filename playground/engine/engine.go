@@ -12,8 +12,6 @@
 //
 // Requests are independent: each has the whole program and its failure model. The engine caches the
 // evaluation of the last one.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package engine
 
 import (

@@ -362,12 +362,7 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 	return e.CheckHintedProof(ctx, c.Proof, c.Hints, lrat)
 }
 
-// Ask encodes a verification problem as CNF.
-func Ask(ctx context.Context, p *datalog.Program, q *Question) (*Plain, error) {
-	return AskPruned(ctx, p, q, nil)
-}
-
-// AskPruned is like [Ask], but derives nothing from the facts that are claimed to be impossible.
+// AskPruned encodes a verification problem as CNF. It derives nothing from the facts that are claimed to be impossible.
 // Each of those facts counts as a violation, so a wrong claim makes the clauses satisfiable.
 func AskPruned(
 	ctx context.Context, p *datalog.Program, q *Question, impossible func(*Fact) bool,

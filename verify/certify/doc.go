@@ -22,6 +22,4 @@
 //
 // The package uses no circuits, solvers or optimized evaluator. It does not find proofs or loops
 // (package verify does), and does not support RAT steps.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package certify

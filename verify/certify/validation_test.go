@@ -96,7 +96,7 @@ got(N, X)@next :- got(N, X);
 tot(N, sum<X>) :- got(N, X);
 pre(N) :- w(N, _); post(N) :- tot(N, _); post(N) :- w(N, _);`)
 	q := Question{Program: Digest(p), Nodes: []string{"a", "b"}, Spec: failure.Spec{EOT: 2, EFF: 2}, Outcomes: AllOutcomes}
-	plain, err := Ask(context.Background(), p.Datalog(), &q)
+	plain, err := AskPruned(context.Background(), p.Datalog(), &q, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,8 +2,6 @@
 // declaration of the protocol in turn, and verifies the resulting mutant.
 //
 // It computes no score, because correct protocols have many rules that no invariant needs.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package coverage
 
 import (

@@ -1,5 +1,4 @@
-// Package expect parses and checks the expected verdicts in a program's comments. It is low-level:
-// most users need only molly.Test. An expectation is a comment line:
+// Package expect parses and checks the expected verdicts in a program's comments. An expectation is a comment line:
 //
 //	// expect: eot=6 eff=3 crashes=1 → certified
 //	// expect: eot=4 eff=2 crashes=0 → counterexample omit=a:b:1 crash=c@2

@@ -137,7 +137,7 @@ func checkClaimedVerdict(t *testing.T, q falseProperty, version int, violated bo
 		c.Program = certify.Digest(p)
 	}
 	if verdict == certify.Certified {
-		plain, err := certify.Ask(t.Context(), p.Datalog(), &c.Question)
+		plain, err := certify.AskPruned(t.Context(), p.Datalog(), &c.Question, nil)
 		must(t, err)
 		c.CNF = plain.DIMACS()
 		c.Proof = "0\n"
@@ -175,7 +175,7 @@ func TestFailureFreeOutcomesCannotCertifyATransientRelation(t *testing.T) {
 	c.Question = certify.Question{
 		Program: certify.Identity(p), Nodes: o.Nodes, Spec: o.Bounded(5, 2), Outcomes: certify.FailureFree,
 	}
-	plain, err := certify.Ask(t.Context(), p.Datalog(), &c.Question)
+	plain, err := certify.AskPruned(t.Context(), p.Datalog(), &c.Question, nil)
 	must(t, err)
 	c.CNF, c.Proof = plain.DIMACS(), "0\n"
 	wantRejection(t, certify.Check(t.Context(), p, c, nil), "does not cover transient relations")

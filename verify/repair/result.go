@@ -4,8 +4,6 @@
 // Most edits that make a spec certified do so by disabling the protocol. The search therefore
 // compares each candidate with the original on runs that the original gets right (guards.go), and
 // verifies the remaining candidates in order of how little they change (repair.go).
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package repair
 
 import (

@@ -1,5 +1,4 @@
-// Package symmetry finds the node permutations that leave a program unchanged. It is low-level:
-// most users need only package molly.
+// Package symmetry finds the node permutations that leave a program unchanged.
 //
 // A permutation π renames every node name in facts and rules. It is a symmetry if the result has
 // the same sets of facts and rules, up to variable names and premise order. Then π maps the run of

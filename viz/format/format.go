@@ -1,6 +1,4 @@
 // Package format lists the diagram output formats with their names, file extensions and limits.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package format
 
 import (

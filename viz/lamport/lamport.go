@@ -16,8 +16,6 @@
 // arrows and cover neither each other nor any arrow. A label without such a place moves to its
 // sender's lifeline (labels.go), and a box that is too wide there gets a number, which is explained
 // below the diagram (strip.go). The outcomes are below the last time, each under its node.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package lamport
 
 import (

@@ -12,6 +12,4 @@
 //	            no nodes except its endpoints (route.go)
 //
 // Nodes may have lanes, each of which is a separate column.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package layered

@@ -10,8 +10,6 @@
 //	box alone   faults that appear nowhere else in the graph
 //
 // A shared node is drawn once. A large graph is folded (fold.go), with a note in the picture.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package lineage
 
 import (

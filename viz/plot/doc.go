@@ -1,6 +1,4 @@
 // Package plot draws measurements as line plots or rows of marks, optionally on logarithmic axes.
 // Each series has its own line style and mark, so that a plot is readable without colour, and is
 // labelled directly instead of in a legend.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package plot

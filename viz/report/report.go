@@ -13,8 +13,6 @@
 // marks the time and identifies the item under the pointer.
 //
 // [Writer.Fill] builds the page from a search, deterministically.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package report
 
 import (

@@ -3,8 +3,6 @@
 //	Log      records what a search runs
 //	Choose   keeps the executions that differ most: a farthest-first traversal (Gonzalez 1985)
 //	Write    writes them, within size and time limits
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package sample
 
 import (

@@ -11,6 +11,4 @@
 // strokes, because no font has them all.
 //
 // Viewer-dependent colours, rotated text and animation are not supported.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package scene

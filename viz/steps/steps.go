@@ -3,8 +3,6 @@
 //
 // Times are logical: each event is placed as early as happens-before allows, so concurrent events
 // appear side by side.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package steps
 
 import (
@@ -13,6 +11,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mattn/go-runewidth"
 
 	"molly/node"
 	"molly/node/trace"
@@ -151,10 +151,7 @@ func (d *drawing) body(text json.RawMessage) string {
 	if s == "null" {
 		return ""
 	}
-	if r := []rune(s); len(r) > maxLength {
-		return string(r[:maxLength]) + "…"
-	}
-	return s
+	return runewidth.Truncate(s, maxLength+1, "…")
 }
 
 // messages draws each message from its send to its delivery or loss.

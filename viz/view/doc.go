@@ -7,6 +7,4 @@
 //
 // This package selects the content: which messages matter, what a lineage omits, and what a
 // difference marks. viz/lamport and viz/lineage determine the appearance.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package view

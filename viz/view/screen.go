@@ -9,7 +9,6 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/explain/story"
 	"molly/provenance"
-	"molly/verify"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
 	"molly/viz/scene"
@@ -27,13 +26,8 @@ const (
 	laneWidth   = 36
 )
 
-// Explain explains the violation of a run, or returns ErrNothingViolated. The graph is the run's
-// [Outcome], or nil if the caller does not have it yet.
-func Explain(ctx context.Context, judged *verify.Judged, graph *provenance.Graph) (x Explanation, err error) {
-	return Subject{Run: judged}.Explain(ctx, graph)
-}
-
-// Explain is like the function [Explain], but its figures also follow the subject's Fixed run.
+// Explain explains the violation of the run, or returns ErrNothingViolated. The graph is the run's [Outcome],
+// or nil if the caller does not have it yet. The figures also follow the subject's Fixed run.
 func (s Subject) Explain(ctx context.Context, graph *provenance.Graph) (x Explanation, err error) {
 	judged := s.Run
 	if len(judged.Violated) == 0 {

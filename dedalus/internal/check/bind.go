@@ -74,7 +74,6 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 				hint += fmt.Sprintf(", or `%q` to match that string", v.Name)
 			case !onlyNamesLocation(c, v):
 			case destinations(c) != nil && !resemblesConstant(u, v.Name):
-				u.Tolerate(v.Span, codeSingleUse)
 				return
 			default:
 				hint, harmless = "use `_` to match any node", true

@@ -16,7 +16,6 @@ type Reporter struct {
 	Files     []*File // in load order
 	FileNamed map[string]*File
 	List      []Finding
-	Tolerated []Finding // see [Reporter.Tolerate]
 
 	Ctx   context.Context // nil if loading cannot be canceled
 	steps int
@@ -104,11 +103,6 @@ func (r *Reporter) Warn(at ast.Span, code, message, hint string, notes ...Note) 
 
 // MarkHarmless records that the last warning cannot hide a violation, although others with its code can.
 func (r *Reporter) MarkHarmless() { r.List[len(r.List)-1].Harmless = true }
-
-// Tolerate records a harmless case of a warning. It is not reported, but a lint:ignore comment may name it.
-func (r *Reporter) Tolerate(at ast.Span, code string) {
-	r.Tolerated = append(r.Tolerated, Finding{Level: warningLevel, Pos: at.Pos, Code: code})
-}
 
 // Failed reports whether there is an error.
 func (r *Reporter) Failed() bool {

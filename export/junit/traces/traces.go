@@ -1,7 +1,5 @@
 // Package traces builds JUnit reports for replayed traces, with a suite per directory and a case
 // per trace, and for the violations that a search has found.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package traces
 
 import (

@@ -1,8 +1,6 @@
 // Package verdicts builds a JUnit report for expectations, with a suite per file and a case per
 // expectation. An invalid file has a case with an error. Names omit line numbers, so they are
 // stable when lines move.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package verdicts
 
 import (

@@ -4,16 +4,20 @@ import (
 	"bufio"
 	"math"
 	"os"
-	"path"
 	"strconv"
 	"strings"
+
+	cgroup "github.com/KimMachineGun/automemlimit/memlimit"
 )
 
 // Available returns the machine's memory in bytes, or less if the control group or a resource limit
 // (ulimit -v or -d) allows less. 0 means unknown.
-func Available() int64 { return available(os.ReadFile) }
+func Available() int64 {
+	group, _ := cgroup.FromCgroup() // 0 without a limit
+	return available(os.ReadFile, int64(group))
+}
 
-func available(read func(string) ([]byte, error)) int64 {
+func available(read func(string) ([]byte, error), group int64) int64 {
 	least := int64(0)
 	note := func(n int64) {
 		if n > 0 && (least == 0 || n < least) {
@@ -29,36 +33,7 @@ func available(read func(string) ([]byte, error)) int64 {
 		status, _ := read("/proc/self/status")
 		note(1024*field(string(status), "RssAnon:") + free/2)
 	}
-	groups, err := read("/proc/self/cgroup")
-	if err != nil {
-		return least
-	}
-	for line := range strings.Lines(string(groups)) {
-		parts := strings.SplitN(strings.TrimSpace(line), ":", 3)
-		if len(parts) != 3 {
-			continue
-		}
-		root, file := "", ""
-		switch {
-		case parts[0] == "0" && parts[1] == "": // version 2
-			root, file = "/sys/fs/cgroup", "memory.max"
-		case strings.Contains(","+parts[1]+",", ",memory,"):
-			root, file = "/sys/fs/cgroup/memory", "memory.limit_in_bytes"
-		default:
-			continue
-		}
-		// The limits of ancestor groups apply too. In a container, the group may be mounted as the
-		// root.
-		for dir := path.Clean("/" + parts[2]); ; dir = path.Dir(dir) {
-			if text, err := read(path.Join(root, dir, file)); err == nil {
-				n, _ := strconv.ParseInt(strings.TrimSpace(string(text)), 10, 64) // "max" parses as 0, which is ignored
-				note(n)
-			}
-			if dir == "/" {
-				break
-			}
-		}
-	}
+	note(group)
 	return least
 }
 

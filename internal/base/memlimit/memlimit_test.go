@@ -17,7 +17,7 @@ func TestParseSize(t *testing.T) {
 		{"500MB", 500_000_000}, {"2GB", 2_000_000_000}, {"1.5GiB", 3 << 29}, {"64 kib", 64 << 10}, {"10B", 10},
 		{"2g", 2_000_000_000}, {"80%", 800}, {"100 %", 1000}, {" 1KB ", 1000},
 		{"", 0}, {"5", 0}, {"GB", 0}, {"0MB", 0}, {"-1GB", 0}, {"101%", 0}, {"0%", 0}, {"nanGB", 0}, {"infGB", 0},
-		{"1e30GB", 0}, {"2 apples", 0}, {"%", 0}, {"0.1B", 0},
+		{"1e30GB", 0}, {"2 apples", 0}, {"%", 0}, {"0.1B", 0}, {"1,5GB", 0},
 	} {
 		got, err := ParseSize(c.text, 1000)
 		if (err != nil) != (c.want == 0) || got != c.want {
@@ -30,7 +30,7 @@ func TestParseSize(t *testing.T) {
 }
 
 func TestFormat(t *testing.T) {
-	for bytes, want := range map[int64]string{0: "0 B", 999: "999 B", 1500: "1.5 KB", 64_000_000: "64 MB", 2_340_000_000: "2.3 GB"} {
+	for bytes, want := range map[int64]string{0: "0 B", 999: "999 B", 1500: "1.5 kB", 64_000_000: "64 MB", 2_340_000_000: "2.3 GB"} {
 		if got := Format(bytes); got != want {
 			t.Errorf("Format(%d) = %q, want %q", bytes, got, want)
 		}
@@ -46,13 +46,9 @@ func TestAvailable(t *testing.T) {
 	}{
 		"nothing is known":  {nil, 0},
 		"a machine":         {map[string]string{"/proc/meminfo": meminfo}, 1_024_000},
-		"version 2":         {map[string]string{"/proc/meminfo": meminfo, "/proc/self/cgroup": "0::/a/b\n", "/sys/fs/cgroup/a/b/memory.max": "max\n", "/sys/fs/cgroup/a/memory.max": "5000\n"}, 5000},
-		"a container":       {map[string]string{"/proc/meminfo": meminfo, "/proc/self/cgroup": "0::/../x\n", "/sys/fs/cgroup/memory.max": "7000\n"}, 7000},
-		"version 1":         {map[string]string{"/proc/meminfo": meminfo, "/proc/self/cgroup": "3:cpu,memory:/d\n", "/sys/fs/cgroup/memory/d/memory.limit_in_bytes": "6000\n"}, 6000},
-		"no limit":          {map[string]string{"/proc/meminfo": meminfo, "/proc/self/cgroup": "3:memory:/\n", "/sys/fs/cgroup/memory/memory.limit_in_bytes": "9223372036854771712\n"}, 1_024_000},
 		"ulimit -v":         {map[string]string{"/proc/meminfo": meminfo, "/proc/self/status": status, "/proc/self/limits": "Max data size unlimited unlimited bytes\nMax address space 512000 unlimited bytes\n"}, 1024 + 102_400},
 		"ulimit -d":         {map[string]string{"/proc/meminfo": meminfo, "/proc/self/status": status, "/proc/self/limits": "Max data size 512000 unlimited bytes\nMax address space unlimited unlimited bytes\n"}, 1024 + 204_800},
-		"nonsense in files": {map[string]string{"/proc/meminfo": "MemTotal:\n", "/proc/self/cgroup": "x\n0::\n"}, 0},
+		"nonsense in files": {map[string]string{"/proc/meminfo": "MemTotal:\n"}, 0},
 	} {
 		got := available(func(name string) ([]byte, error) {
 			text, ok := c.files[name]
@@ -60,9 +56,14 @@ func TestAvailable(t *testing.T) {
 				return nil, fs.ErrNotExist
 			}
 			return []byte(text), nil
-		})
+		}, 0)
 		if got != c.want {
 			t.Errorf("%s: %d, want %d", name, got, c.want)
+		}
+	}
+	for group, want := range map[int64]int64{5000: 5000, 1 << 40: 1_024_000} {
+		if got := available(func(string) ([]byte, error) { return []byte(meminfo), nil }, group); got != want {
+			t.Errorf("a control group of %d: %d, want %d", group, got, want)
 		}
 	}
 }

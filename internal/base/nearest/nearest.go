@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/hbollon/go-edlib"
 )
 
 // Word returns the candidate with the smallest edit distance to a word, or "" if none is within a
 // third of the word's length. Ties go to the first in alphabetical order. An edit inserts, deletes
-// or replaces a byte, or swaps two adjacent ones.
+// or replaces a character, or swaps two adjacent ones.
 func Word(word string, candidates []string) string {
 	best, fewest := "", 1+(len(word)+1)/3
 	for _, c := range slices.Sorted(slices.Values(candidates)) {
@@ -36,25 +38,7 @@ func distance(a, b string, limit int) int {
 	if len(a)-len(b) >= limit || len(b)-len(a) >= limit {
 		return limit
 	}
-	before, row, next := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		next[0] = i
-		for j := 1; j <= len(b); j++ {
-			cost := 1
-			if a[i-1] == b[j-1] {
-				cost = 0
-			}
-			next[j] = min(row[j]+1, next[j-1]+1, row[j-1]+cost)
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				next[j] = min(next[j], before[j-2]+1)
-			}
-		}
-		before, row, next = row, next, before
-	}
-	return min(row[len(b)], limit)
+	return min(edlib.OSADamerauLevenshteinDistance(a, b), limit)
 }
 
 // Similar is like Word, but prefers a candidate that differs only in case.

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/dustin/go-humanize"
+
 	"molly/internal/base/within"
 )
 
@@ -62,7 +64,7 @@ func Grouped(n *big.Int) string {
 	if isLong(n) {
 		return "about " + Short(n)
 	}
-	return grouped(n)
+	return humanize.BigComma(n)
 }
 
 // Short is Grouped without the word "about", for table cells.
@@ -73,7 +75,7 @@ func Short(n *big.Int) string {
 	case isLong(n):
 		return strings.Replace(fmt.Sprintf("%.2e", new(big.Float).SetInt(n)), "e+", "e", 1)
 	}
-	return grouped(n)
+	return humanize.BigComma(n)
 }
 
 // byLogarithm approximates an integer without computing its digits.
@@ -87,18 +89,6 @@ func byLogarithm(n *big.Int) string {
 		text, whole = "1.00", whole+1
 	}
 	return fmt.Sprintf("%se%.0f", text, whole)
-}
-
-func grouped(n *big.Int) string {
-	text := n.String()
-	var b strings.Builder
-	for i, d := range text {
-		if i > 0 && (len(text)-i)%3 == 0 {
-			b.WriteByte(',')
-		}
-		b.WriteRune(d)
-	}
-	return b.String()
 }
 
 // Ranges formats sorted integers, with consecutive ones as a range: 1, 3…7.

@@ -1,17 +1,20 @@
 // Package textfile reads text input regardless of how an editor or shell saved it.
 //
 // Every function returns UTF-8 with LF line endings and no byte order mark. The input may be
-// UTF-8 or UTF-16, with LF, CRLF or CR line endings. Invalid UTF-8 is passed through so that
-// parsers can report its position. Final newlines are neither added nor removed.
+// UTF-8, or UTF-16 with a byte order mark, with LF, CRLF or CR line endings. Invalid UTF-8 is passed
+// through so that parsers can report its position. Final newlines are neither added nor removed.
 package textfile
 
 import (
 	"bytes"
-	"fmt"
+	"errors"
 	"io"
 	"io/fs"
 	"math"
 	"os"
+	"unicode/utf8"
+
+	"github.com/dustin/go-humanize"
 )
 
 // Size limits, in bytes before decoding.
@@ -20,26 +23,22 @@ const (
 	NoLimit = math.MaxInt64 // for streams whose consumer bounds its own memory
 )
 
+// ErrNUL reports input whose first character contains a NUL byte. No parser could name that cause.
+var ErrNUL = errors.New("input is binary, or UTF-16 without a byte order mark: save it as UTF-8")
+
 // SizeError reports input that exceeds its size limit.
 type SizeError struct{ Limit int64 }
 
 func (e *SizeError) Error() string {
-	size, unit := e.Limit, "bytes"
-	for _, larger := range []string{"KiB", "MiB", "GiB"} {
-		if size == 0 || size%1024 != 0 {
-			break
-		}
-		size, unit = size/1024, larger
-	}
-	return fmt.Sprintf("input is larger than %d %s", size, unit)
+	return "input is larger than " + humanize.IBytes(uint64(e.Limit))
 }
 
 // Decode converts text that is already in memory. It returns data itself if nothing changes.
 func Decode(data []byte) []byte {
-	if decoder, mark := detect(data); decoder == nil && bytes.IndexByte(data, '\r') < 0 {
-		return data[mark:]
+	if utf8.Valid(data) && bytes.IndexByte(data, '\r') < 0 { // a certificate can be too large to copy
+		return bytes.TrimPrefix(data, []byte("\uFEFF"))
 	}
-	text, _ := io.ReadAll(NewReader(bytes.NewReader(data), NoLimit)) // decoding cannot fail
+	text, _ := io.ReadAll(decoder(bytes.NewReader(data))) // decoding cannot fail
 	return text
 }
 
@@ -82,7 +81,7 @@ func ReadFileRaw(name string, limit int64) ([]byte, error) {
 	}
 	defer file.Close()
 	data, err := ReadRaw(file, limit)
-	if _, tooLarge := err.(*SizeError); tooLarge {
+	if _, tooLarge := err.(*SizeError); tooLarge || err == ErrNUL {
 		err = &fs.PathError{Op: "read", Path: name, Err: err}
 	}
 	return data, err

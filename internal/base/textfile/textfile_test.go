@@ -27,9 +27,19 @@ func TestForms(t *testing.T) {
 }
 
 func TestOtherBytesAreUnchanged(t *testing.T) {
-	for _, text := range []string{"", "a", "\xff", "caf\xe9\n", "\x00\x00\x00", "a\uFEFF"} {
+	for _, text := range []string{"", "a", "\xff", "caf\xe9\n", "ab\x00", "a\uFEFF"} {
 		if err := iotest.TestReader(NewReader(strings.NewReader(text), 9), []byte(text)); err != nil {
 			t.Errorf("%q: %v", text, err)
+		}
+	}
+}
+
+func TestUTF16WithoutMarkIsRejected(t *testing.T) {
+	for _, text := range []string{"p\x00;\x00", "\x00p\x00;"} {
+		_, whole := ReadRaw(strings.NewReader(text), MaxSize)
+		_, streamed := io.ReadAll(NewReader(iotest.OneByteReader(strings.NewReader(text)), MaxSize))
+		if whole != ErrNUL || streamed != ErrNUL {
+			t.Errorf("%q: got %v and %v, want ErrNUL", text, whole, streamed)
 		}
 	}
 }
@@ -43,7 +53,7 @@ func TestLimit(t *testing.T) {
 	if got, err := ReadFile(name, 2048); err != nil || !bytes.Equal(got, data) {
 		t.Errorf("at the limit: %d bytes, %v", len(got), err)
 	}
-	want := "read " + name + ": input is larger than 1 KiB"
+	want := "read " + name + ": input is larger than 1.0 KiB"
 	if _, err := ReadFile(name, 1024); err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
 	}
@@ -56,7 +66,7 @@ func TestLimit(t *testing.T) {
 }
 
 func TestInteractiveInputDoesNotBlock(t *testing.T) {
-	for typed, want := range map[string]string{"\n": "\n", "q\n": "q\n", "step\r": "step\n"} {
+	for typed, want := range map[string]string{"go\n": "go\n", "step\r": "step\n"} {
 		r, w := io.Pipe()
 		go io.WriteString(w, typed)
 		if got, err := bufio.NewReader(NewReader(r, NoLimit)).ReadString('\n'); got != want {

@@ -1,4 +1,4 @@
-// Package compat tests that the files, flags and JSON of earlier releases keep working.
+// Package compat tests that the stored files of earlier releases still open.
 package compat
 
 import (

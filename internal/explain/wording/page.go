@@ -2,7 +2,8 @@ package wording
 
 import (
 	"strings"
-	"unicode/utf8"
+
+	"github.com/mattn/go-runewidth"
 
 	"molly/internal/base/lazy"
 )
@@ -46,13 +47,13 @@ func (p *Page) write(head string, indent int, clauses ...Phrase) {
 		if i == 0 {
 			start = p.column
 		}
-		if start+utf8.RuneCountInString(c.Text) > width {
+		if start+runewidth.StringWidth(c.Text) > width {
 			pieces = words(c.Text)
 		}
 		for k, piece := range pieces {
 			switch {
 			case i == 0 && k == 0:
-			case p.column+1+utf8.RuneCountInString(piece) > width, k == 0 && len(pieces) > 1:
+			case p.column+1+runewidth.StringWidth(piece) > width, k == 0 && len(pieces) > 1:
 				p.text.WriteString("\n" + strings.Repeat(" ", indent))
 				p.column = indent
 			default:
@@ -66,7 +67,7 @@ func (p *Page) write(head string, indent int, clauses ...Phrase) {
 
 func (p *Page) put(text string, e Emphasis) {
 	text = strings.ReplaceAll(text, "\u00a0", " ") // it has kept a value with its name
-	p.column += utf8.RuneCountInString(text)
+	p.column += runewidth.StringWidth(text)
 	if paint := p.Paint[e]; paint != nil {
 		text = paint(text)
 	}

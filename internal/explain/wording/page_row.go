@@ -2,7 +2,8 @@ package wording
 
 import (
 	"strings"
-	"unicode/utf8"
+
+	"github.com/mattn/go-runewidth"
 )
 
 // Row adds the labels of a figure as clauses after a head, and emphasizes the first. It skips empty
@@ -16,6 +17,6 @@ func (p *Page) Row(head string, emphasis Emphasis, labels ...string) {
 	}
 	if clauses != nil {
 		clauses[0].emphasis = emphasis
-		p.write(head, utf8.RuneCountInString(head)+2, clauses...)
+		p.write(head, runewidth.StringWidth(head)+2, clauses...)
 	}
 }

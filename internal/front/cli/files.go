@@ -64,7 +64,7 @@ func namedFiles(c *cobra.Command) (outputs []outputFile, inputs []string) {
 	inputs = slices.Clone(c.Flags().Args())
 	c.Flags().Visit(func(f *pflag.Flag) {
 		value := f.Value
-		if renamed, ok := value.(flagvalue.Former); ok {
+		if renamed, ok := value.(flagvalue.Alias); ok {
 			value = renamed.Flag.Value
 		}
 		paths := []string{value.String()}

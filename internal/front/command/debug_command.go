@@ -1,9 +1,9 @@
 package command
 
 import (
+	"github.com/pkg/browser"
 	"github.com/spf13/cobra"
 
-	"molly/internal/front/browse"
 	"molly/internal/front/cli"
 	"molly/node/trace"
 )
@@ -49,15 +49,17 @@ func (s *Set) debug(f *debugFlags, args []string) (err error) {
 }
 
 // AnnounceDebugger returns a function that prints the debugger's URL and optionally opens it.
-func AnnounceDebugger(t *cli.Tool, browser bool) func(url string) {
+func AnnounceDebugger(t *cli.Tool, open bool) func(url string) {
 	return func(url string) {
 		t.Printf("The debugger is at %s\nPress Ctrl-C to stop.\n", url)
 		_ = t.Flush() // the final flush reports write errors
-		if !browser {
+		if !open {
 			return
 		}
-		if err := browse.Open(t.Context(), url); err != nil {
-			t.Complain("cannot open a browser: " + err.Error())
-		}
+		go func() { // the launcher may be the browser itself, which needs the server
+			if err := browser.OpenURL(url); err != nil {
+				t.Complain("cannot open a browser: " + err.Error())
+			}
+		}()
 	}
 }

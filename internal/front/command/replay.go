@@ -50,16 +50,6 @@ func (o *Replay) Fits() error {
 	return writable("junit", o.JUnit)
 }
 
-// Files reads the shard's traces from the named files and directories. It fails if they contain no
-// traces.
-func (o *Replay) Files(names []string) ([]replay.File, error) {
-	found, err := replay.Find(names...)
-	if err != nil {
-		return nil, err
-	}
-	return o.readShard(found, replay.Read)
-}
-
 func (o *Replay) readShard(found []string, read func([]string) []replay.File) ([]replay.File, error) {
 	if len(found) == 0 {
 		return nil, errors.New("no traces found: trace file names must end in " + replay.Extension + " or " + LiveExtension)
@@ -71,12 +61,6 @@ func (o *Replay) readShard(found []string, read func([]string) []replay.File) ([
 		}
 	}
 	return read(mine), nil
-}
-
-// Run replays traces, passes each result to tell in file order, and writes the accepted traces and
-// the JUnit report. The error is a write error, or the context's if some files were not reached.
-func (o *Replay) Run(ctx context.Context, files []replay.File, open replay.Open, tell func(*replay.Result)) ([]*replay.Result, error) {
-	return o.run(ctx, replay.Run, files, open, tell)
 }
 
 // A Runner is replay.Run or an extension of it.

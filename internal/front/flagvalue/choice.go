@@ -74,17 +74,17 @@ func RegisterCompletions(c *cobra.Command) {
 	}
 }
 
-// Former is an alias for a flag, such as its name in an earlier release.
-type Former struct{ Flag *pflag.Flag }
+// Alias is another name for a flag.
+type Alias struct{ Flag *pflag.Flag }
 
 // Set implements pflag.Value.
-func (f Former) Set(text string) error {
+func (f Alias) Set(text string) error {
 	f.Flag.Changed = true
 	return f.Flag.Value.Set(text)
 }
 
 // String implements pflag.Value.
-func (f Former) String() string { return "" }
+func (f Alias) String() string { return "" }
 
 // Type implements pflag.Value.
-func (f Former) Type() string { return f.Flag.Value.Type() }
+func (f Alias) Type() string { return f.Flag.Value.Type() }

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 	"time"
-	"unicode/utf8"
 
+	"github.com/mattn/go-runewidth"
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
 )
@@ -133,10 +133,10 @@ func (p *Progress) show(w io.Writer, total int64) {
 // fit shortens a status to some columns, by whole clauses if that is enough.
 func fit(text string, columns int) string {
 	columns = max(columns, 1)
-	for utf8.RuneCountInString(text) > columns {
+	for runewidth.StringWidth(text) > columns {
 		last := strings.LastIndex(text, "; ")
 		if last < 0 {
-			return string([]rune(text)[:columns-1]) + "…"
+			return runewidth.Truncate(text, columns, "…")
 		}
 		text = text[:last]
 	}

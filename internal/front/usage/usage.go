@@ -7,8 +7,8 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
+	"github.com/mattn/go-runewidth"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -152,8 +152,8 @@ func describe(f *pflag.Flag) (syntax, description string) {
 func row(term, description string, column int) string {
 	out, line := "", "  "+term
 	for i, word := range strings.Fields(description) {
-		used := utf8.RuneCountInString(line)
-		if (i == 0 && used+2 > column) || (i > 0 && used+1+utf8.RuneCountInString(word) > Width) {
+		used := runewidth.StringWidth(line)
+		if (i == 0 && used+2 > column) || (i > 0 && used+1+runewidth.StringWidth(word) > Width) {
 			out, line = out+line+"\n", ""
 		}
 		line = fmt.Sprintf("%-*s %s", column-1, line, word)

@@ -3,14 +3,14 @@ package watch
 import (
 	"context"
 	"errors"
-
-	"molly/internal/base/readlog"
+	"io/fs"
+	"os"
 )
 
 // ErrChanged is the cause of a round that a change cancels.
 var ErrChanged = errors.New("a file has changed")
 
-// A Round computes a result. w watches each path that is noted in ctx with [readlog.Note]. changed
+// A Round computes a result. It adds the paths that it reads to w. changed
 // lists the paths that have changed since the previous round, and is empty in the first.
 type Round func(ctx context.Context, w *Watcher, changed []string) error
 
@@ -25,7 +25,7 @@ func Rounds(ctx context.Context, round Round) error {
 			err     error
 		}
 		w := &Watcher{}
-		working, end := context.WithCancelCause(readlog.Observe(ctx, w.Add))
+		working, end := context.WithCancelCause(ctx)
 		waiting := make(chan next, 1)
 		go func() {
 			list, err := w.next(working)
@@ -46,4 +46,13 @@ func Rounds(ctx context.Context, round Round) error {
 		}
 		changed = n.changed
 	}
+}
+
+// Open is [os.Open], but first watches the file, which need not exist. It does not watch a directory,
+// because any output that is written there would start another round.
+func (w *Watcher) Open(name string) (fs.File, error) {
+	if info, err := os.Stat(name); err != nil || !info.IsDir() {
+		w.Add(name)
+	}
+	return os.Open(name)
 }

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"molly/internal/base/readlog"
 )
 
 func must(t *testing.T, errs ...error) {
@@ -84,16 +82,16 @@ func TestRounds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		failed := errors.New("enough")
 		var got [][]string
-		err := Rounds(t.Context(), func(ctx context.Context, _ *Watcher, changed []string) error {
+		err := Rounds(t.Context(), func(ctx context.Context, w *Watcher, changed []string) error {
 			got = append(got, changed)
 			switch len(got) {
 			case 1:
-				readlog.Note(ctx, "a.ded")
+				w.Add("a.ded")
 				must(t, write("a.ded", "1"))
 				<-ctx.Done() // a long search
 				return context.Cause(ctx)
 			case 2:
-				readlog.Note(ctx, "b.ded")
+				w.Add("b.ded")
 				return errors.Join(write("a.ded", "2"), write("b.ded", "1")) // a short one
 			}
 			return failed

@@ -3,6 +3,7 @@ package build
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"go/build"
 	"go/build/constraint"
 	"os"
@@ -175,17 +176,14 @@ func removeConstraints(text string) string {
 	})
 }
 
-// enableProperties keeps the assertions of molly/sim from release 0.4.0 working. It recognizes the
-// simulator by runtime.GOOS.
-func (b *builder) enableProperties(p *goPackage) error {
-	const test = `runtime.GOOS != "wasip1"`
-	text, err := os.ReadFile(filepath.Join(p.Dir, "sim.go"))
-	if err != nil || !strings.Contains(string(text), test) {
-		return nil // the go command reports unreadable files
+// checkSimVersion refuses the molly/sim of release 0.4.0. It recognizes the simulator by runtime.GOOS,
+// which is now linux, so its assertions would never fail.
+func checkSimVersion(p *goPackage) error {
+	text, _ := os.ReadFile(filepath.Join(p.Dir, "sim.go")) // the go command reports unreadable files
+	if strings.Contains(string(text), `runtime.GOOS != "wasip1"`) {
+		return fmt.Errorf("%s has molly/sim from release 0.4.0, whose assertions the simulator cannot check: update it", p.Dir)
 	}
-	dir, err := b.outsideCache(p)
-	b.overlay.texts[filepath.Join(dir, "sim.go")] = strings.Replace(string(text), test, `runtime.GOOS != "linux"`, 1)
-	return err
+	return nil
 }
 
 // selectAll selects the files of every package. That changes their imports, so it repeats until no
@@ -214,7 +212,7 @@ func (b *builder) selectAll() error {
 			case p.isAntithesis():
 				err = b.selectAntithesis(p)
 			case p.ImportPath == "molly/sim":
-				err = b.enableProperties(p)
+				err = checkSimVersion(p)
 			default:
 				err = b.selectFiles(p, cmp.Or(b.fallbacks[p.ImportPath], b.platforms(p)[0]))
 			}

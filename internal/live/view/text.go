@@ -8,17 +8,15 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/mattn/go-runewidth"
+
 	"molly/internal/live"
 )
 
 func seconds(d time.Duration) string { return fmt.Sprintf("%.3fs", d.Seconds()) }
 
-func shorten(text string, limit int) string {
-	if runes := []rune(text); len(runes) > limit {
-		return string(runes[:limit]) + "…"
-	}
-	return text
-}
+// shorten keeps limit columns of a longer text, and adds an ellipsis.
+func shorten(text string, limit int) string { return runewidth.Truncate(text, limit+1, "…") }
 
 func recovery(in *live.Input, c live.Config) string {
 	switch in.Fault {

@@ -3,8 +3,6 @@
 //
 // A mutant is a small text replacement, applied to a copy of the module that go.mod names. The
 // module cache is not modified.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package plant
 
 import (

@@ -1,8 +1,6 @@
 // Package bamboo implements the join and leaf set protocols of Bamboo. A node pushes its leaf set
 // to each new neighbor, which replies with any nodes that are missing from it. A periodic exchange
 // with one random neighbor repairs the remaining errors.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package bamboo
 
 import (

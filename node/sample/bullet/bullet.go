@@ -1,8 +1,6 @@
 // Package bullet implements file distribution in the style of Bullet'. RanSub gives every node a
 // random subset of the others in each epoch. A node subscribes to a few of them, learns from their
 // diffs which blocks they have, and requests the blocks that it lacks.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package bullet
 
 import (

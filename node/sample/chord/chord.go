@@ -1,8 +1,6 @@
 // Package chord implements the join, finger table and stabilization protocols of Chord.
 // A node that gets a new predecessor informs the old one, so a join does not normally wait for
 // periodic stabilization.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package chord
 
 import (

@@ -1,6 +1,4 @@
 // Package lock is a lock server and its clients, the example in docs/nodes.md.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package lock
 
 import (

@@ -2,8 +2,6 @@
 //
 // A node is added to leaf sets only after it announces itself, so nodes that join at the same time
 // get leaf sets from the wrong part of the ring. Maintenance moves them a few positions per period.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package pastry
 
 import (

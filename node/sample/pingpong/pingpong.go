@@ -1,7 +1,5 @@
 // Package pingpong is a minimal actor system: a sends pings, b answers them, and a retransmits on a
 // timeout.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package pingpong
 
 import (

@@ -5,8 +5,6 @@
 //
 // V is the view server, S1 to S3 are servers, and the clients c1 and c2 alternate writes and reads.
 // Timers may fire at any time, so a live server may be declared dead. Data is kept only in memory.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package primarybackup
 
 import (

@@ -3,8 +3,6 @@
 //
 // The timers "election" and "heartbeat" may fire at any time. Commands: Request, AddServer,
 // RemoveServer.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package raft
 
 import (

@@ -6,8 +6,6 @@
 //
 // Peers earlier in the alphabet are fitter. The timer "join" retries a join, and "recover" runs at
 // a root that knows a fitter one.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package randtree
 
 import (

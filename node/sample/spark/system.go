@@ -8,8 +8,6 @@
 // repeated if its reply is delayed.
 //
 // Commands: Submit starts a driver, and RunJob gives it a job.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package spark
 
 import (

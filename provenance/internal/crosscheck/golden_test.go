@@ -104,7 +104,7 @@ func parseQuestion(t *testing.T, line string) (q question, ok bool) {
 		case "nospace":
 			q.noSpace = true
 		case "omit", "crash":
-			f, err := failure.ParseCrash(value)
+			f, err := failure.Crash.Parse(value, nil)
 			if key == "omit" {
 				f, err = failure.ParseOmission(value, nil)
 			}

@@ -16,8 +16,6 @@ func Forms(text string) map[string][]byte {
 		"cr":               []byte(strings.ReplaceAll(text, "\n", "\r")),
 		"utf16le-bom-crlf": encodeUTF16("\uFEFF"+crlf, binary.LittleEndian),
 		"utf16be-bom":      encodeUTF16("\uFEFF"+text, binary.BigEndian),
-		"utf16le":          encodeUTF16(text, binary.LittleEndian),
-		"utf16be":          encodeUTF16(text, binary.BigEndian),
 		"no-final-newline": []byte(strings.TrimRight(text, "\n")),
 		"extra-newlines":   []byte(text + "\n\n"),
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // Schema is the version of all documents.
-const Schema = 4
+const Schema = 5
 
 // Encode writes a document as one line.
 func Encode(w io.Writer, document any) error {

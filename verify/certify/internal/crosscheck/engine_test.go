@@ -127,7 +127,7 @@ func (s *sample) refuses(t *testing.T, mutant *datalog.Program, wrong *verify.Ve
 	}
 	forged := *s.certificate
 	forged.Verdict, forged.Faults, forged.Violated = certify.Certified, nil, nil
-	seen, err := certify.Ask(ctx, mutant, &forged.Question)
+	seen, err := certify.AskPruned(ctx, mutant, &forged.Question, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,7 +139,7 @@ func (s *sample) refuses(t *testing.T, mutant *datalog.Program, wrong *verify.Ve
 	if s.check(forged.Bytes()) == "" {
 		t.Errorf("%s: the certificate of another question is valid", s.name)
 	}
-	truth, err := certify.Ask(ctx, s.program.Datalog(), &forged.Question)
+	truth, err := certify.AskPruned(ctx, s.program.Datalog(), &forged.Question, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

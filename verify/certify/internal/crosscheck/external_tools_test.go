@@ -164,7 +164,7 @@ func TestSecondEncoder(t *testing.T) {
 				continue
 			}
 			q := &certify.Question{Nodes: []string{"c", "a", "b"}, Spec: spec, Outcomes: certify.AllOutcomes}
-			plain, err := certify.Ask(t.Context(), p.Datalog(), q)
+			plain, err := certify.AskPruned(t.Context(), p.Datalog(), q, nil)
 			if err != nil {
 				t.Fatal(err)
 			}

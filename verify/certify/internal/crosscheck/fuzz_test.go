@@ -136,7 +136,7 @@ func FuzzFields(f *testing.F) {
 		}
 		if derive && verdict == certify.Certified {
 			err := within(t, func(ctx context.Context) error {
-				plain, err := certify.Ask(ctx, s.program.Datalog(), &c.Question)
+				plain, err := certify.AskPruned(ctx, s.program.Datalog(), &c.Question, nil)
 				for _, l := range c.Loops {
 					if err == nil {
 						err = plain.AddLoop(l)
@@ -243,7 +243,7 @@ func FuzzQuestion(f *testing.F) {
 		q := &certify.Question{Program: certify.Digest(p), Nodes: []string{"a", "b", "c"}, Outcomes: certify.AllOutcomes}
 		q.Spec = failure.Spec{EOT: 1 + int(eot)%6, EFF: int(eff) % 7, Crashes: int(crashes) % 4}
 		err := within(t, func(ctx context.Context) error {
-			plain, err := certify.Ask(ctx, p.Datalog(), q)
+			plain, err := certify.AskPruned(ctx, p.Datalog(), q, nil)
 			if err == nil {
 				_ = plain.DIMACS() // it must not panic
 			}

@@ -32,7 +32,7 @@ func TestTooLarge(t *testing.T) {
 		}
 		q := &certify.Question{Program: certify.Digest(p), Nodes: []string{"a", "b"}, Outcomes: certify.AllOutcomes}
 		q.Spec.EOT, q.Spec.EFF = 3, 3
-		_, err := certify.Ask(context.Background(), p.Datalog(), q)
+		_, err := certify.AskPruned(context.Background(), p.Datalog(), q, nil)
 		var large *certify.SizeError
 		if !errors.As(err, &large) {
 			t.Errorf("%s: %v", name, err)

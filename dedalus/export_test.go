@@ -1,0 +1,15 @@
+package dedalus
+
+import "molly/failure"
+
+// The tests check these warnings one kind at a time.
+
+func (p *Program) Latched() Diagnostics { return p.Unignored(p.latched()) }
+
+func (p *Program) Misplaced(nodes []string) Diagnostics { return p.Unignored(p.misplaced(nodes)) }
+
+func (p *Program) ForgottenUnder(s Setting) Diagnostics { return p.Unignored(p.forgotten(s)) }
+
+func (p *Program) Forgotten(restarts int) Diagnostics {
+	return p.ForgottenUnder(Setting{Spec: failure.Spec{Restarts: restarts}})
+}
