@@ -1,6 +1,7 @@
 package molly_test
 
 import (
+	"errors"
 	"flag"
 	"go/ast"
 	"go/parser"
@@ -11,6 +12,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"molly"
 
 	"molly/internal/dev/tier"
 )
@@ -143,5 +146,13 @@ func TestLibraryPage(t *testing.T) {
 	}
 	if err := os.WriteFile(page, []byte(made), 0o666); err != nil {
 		t.Fatal(err)
+	}
+}
+
+func TestInvalidProgramHasDiagnostics(t *testing.T) {
+	_, err := molly.Parse("p.ded", "p(X) :- ;")
+	invalid, ok := errors.AsType[*molly.LoadError](err)
+	if !ok || !invalid.Diagnostics.HasErrors() {
+		t.Errorf("got %v, want a LoadError with an error diagnostic", err)
 	}
 }

@@ -263,3 +263,9 @@ func TestTable(t *testing.T) {
 		}
 	}
 }
+
+// The searches find these interfaces by type assertions, so a changed signature would silently disable them.
+var (
+	_ node.Inspectable = (*exposed)(nil)
+	_ node.Reducible   = (*ordered)(nil)
+)

@@ -3,9 +3,11 @@ package script_test
 import (
 	"bytes"
 	"errors"
+	"io"
 	"strings"
 	"testing"
 
+	"molly/node/sample/lock"
 	"molly/node/sample/pingpong"
 	"molly/node/script"
 	"molly/node/session"
@@ -101,6 +103,33 @@ func TestErrors(t *testing.T) {
 		var where *script.Error
 		if !errors.As(err, &where) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", text, err, want)
+		}
+	}
+}
+
+func TestUnexpected(t *testing.T) {
+	const twoHolders = `fire c1 want
+settle
+fire c1 done
+duplicate c1 server Unlock
+deliver c1 server Unlock
+fire c1 want
+deliver c1 server Lock
+deliver server c1 Granted
+fire c2 want
+deliver c2 server Lock
+settle
+`
+	for text, want := range map[string]bool{"": false, twoHolders: true, twoHolders + "expect violation": false} {
+		x, err := session.New(lock.System(lock.Options{AnyUnlock: true}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer x.Close()
+		r := script.Runner{Session: x, Out: io.Discard}
+		err = r.Run(t.Context(), "s", strings.NewReader(text))
+		if got := r.Unexpected(); err != nil || (got != nil) != want {
+			t.Errorf("%q: got the violation %v and the error %v", text, got, err)
 		}
 	}
 }

@@ -28,7 +28,7 @@ func main() {
 	t := &tool{Tool: cli.Tool{Process: process.New("molly-cluster", os.Stdin, os.Stdout, os.Stderr)}}
 	root := &cobra.Command{
 		Use:          t.Name,
-		Short:        "Run molly fuzz, perf, live, simulate and test on many machines (molly help cluster)",
+		Short:        "Run molly fuzz, perf, live, simulate and test on many machines (molly help ci)",
 		SilenceUsage: true, SilenceErrors: true,
 	}
 	usage.Install(root)

@@ -1,7 +1,9 @@
 package architecture
 
 import (
+	"cmp"
 	"go/ast"
+	"go/token"
 	"go/types"
 	"io/fs"
 	"maps"
@@ -21,29 +23,31 @@ var (
 	longFlag    = regexp.MustCompile(`(?:^|[^\w-])(--[a-zA-Z][\w-]*)`)
 	jsonKey     = regexp.MustCompile(`("\w+")\s*:`)
 	mentioned   = regexp.MustCompile(`--[a-zA-Z][\w-]*|"\w+\\?"|\w+`)
+	testFile    = regexp.MustCompile(`(_test\.go|\.txtar|/manifest\.tsv|/testdata/.*\.(go|py|json))$`)
 	literalWord = regexp.MustCompile(`[\w-]+`)
 )
 
-// foreign has the flags and keys of other programs that the manual shows.
-var foreign = strings.Fields(``)
+// foreign has the flags and keys of other programs and of sample messages that the manual shows.
+var foreign = strings.Fields(`--unsat --out-itf --unixctl "mcpServers" "Data" --name --data-dir --log-level --initial-cluster
+	--advertise-client-urls --initial-advertise-peer-urls --listen-client-urls --listen-peer-urls`)
 
 // inventory has what the product defines, and what its tests mention.
 type inventory struct {
-	owners   map[string]bool // public packages and their types
-	defined  map[string]bool // Name, owner.Name, --word and "word" for each word of a string literal
-	mentions map[string]bool // identifiers, flags and quoted words
+	owners   map[string]bool   // public packages and their types
+	aliases  map[string]string // the type that each public alias denotes
+	defined  map[string]bool   // Name, owner.Name, --word and "word" for each word of a string literal
+	mentions map[string]bool   // identifiers, flags and quoted words
 }
 
 // define adds the public names of a file, and the words from which it can build flags and keys.
 func (in *inventory) define(file source) {
-	isPublic := !strings.Contains(file.name, "internal/")
+	pkg, isPublic := file.syntax.Name.Name, !strings.Contains(file.name, "internal/")
 	add := func(owner string, names ...*ast.Ident) {
-		in.owners[owner] = in.owners[owner] || isPublic
+		in.owners[owner] = in.owners[owner] || (isPublic && (owner == pkg || token.IsExported(owner)))
 		for _, name := range names {
 			in.defined[name.Name], in.defined[owner+"."+name.Name] = true, true
 		}
 	}
-	pkg := file.syntax.Name.Name
 	for node := range ast.Preorder(file.syntax) {
 		switch n := node.(type) {
 		case *ast.FuncDecl:
@@ -56,6 +60,9 @@ func (in *inventory) define(file source) {
 			add(pkg, n.Names...)
 		case *ast.TypeSpec:
 			add(pkg, n.Name)
+			if target, ok := n.Type.(*ast.SelectorExpr); ok && isPublic {
+				in.aliases[n.Name.Name] = target.Sel.Name
+			}
 			for member := range ast.Preorder(n.Type) {
 				if field, ok := member.(*ast.Field); ok {
 					add(n.Name.Name, field.Names...)
@@ -107,11 +114,12 @@ func (in *inventory) shown(page string) map[string]bool {
 // problems lists the names of a page that do not exist, or that no test mentions.
 func (in *inventory) problems(page string) (list []string) {
 	for _, name := range slices.Sorted(maps.Keys(in.shown(page))) {
-		switch member := name[strings.Index(name, ".")+1:]; {
+		owner, member, _ := strings.Cut(name, ".")
+		switch {
 		case slices.Contains(foreign, name):
-		case !in.defined[name]:
+		case !in.defined[name] && !in.defined[in.aliases[owner]+"."+member]:
 			list = append(list, name+" does not exist")
-		case !in.mentions[member]:
+		case !in.mentions[cmp.Or(member, name)]:
 			list = append(list, name+" has no test")
 		}
 	}
@@ -122,7 +130,7 @@ func (in *inventory) problems(page string) (list []string) {
 // compares only words; the tests that it finds check the behaviour. The tables of docs/json.md are generated from
 // the schema, and TestOutputFitsSchema requires each of their keys in some output.
 func TestManualIsExercised(t *testing.T) {
-	in := &inventory{map[string]bool{}, map[string]bool{}, map[string]bool{}}
+	in := &inventory{owners: map[string]bool{}, aliases: map[string]string{}, defined: map[string]bool{}, mentions: map[string]bool{}}
 	for _, file := range allSources(t) {
 		if !strings.HasSuffix(file.name, "_test.go") && !strings.HasPrefix(file.name, "internal/dev/") {
 			in.define(file)
@@ -131,8 +139,7 @@ func TestManualIsExercised(t *testing.T) {
 	root, pages := os.DirFS("../../.."), map[string]string{}
 	err := fs.WalkDir(root, ".", func(name string, _ fs.DirEntry, err error) error {
 		isPage := name == "README.md" || (path.Dir(name) == "docs" && path.Ext(name) == ".md")
-		isTest := strings.HasSuffix(name, "_test.go") || path.Ext(name) == ".txtar" || path.Base(name) == "manifest.tsv"
-		if err != nil || !(isPage || isTest) || path.Base(name) == "manual_test.go" {
+		if err != nil || !(isPage || testFile.MatchString(name)) || path.Base(name) == "manual_test.go" {
 			return err
 		}
 		text, err := fs.ReadFile(root, name)

@@ -48,7 +48,7 @@ func (c *Common) flags() *pflag.FlagSet {
 	f.StringArrayVar(&c.Sometimes, "sometimes", nil,
 		"pass only if some execution reaches `condition` (repeatable)")
 	f.StringArrayVar(&c.Checkers, "checker", nil,
-		"run `command` as an invariant checker (repeatable; molly help properties)")
+		"run `command` as an invariant checker (repeatable; molly help nodes.md#properties)")
 	f.Var((*mappingFile)(&c.Spec), "spec",
 		"check each step against the spec that the mapping `file` includes (molly help conformance)")
 	f.Var((*mappingFile)(&c.SpecInvariants), "spec-invariants",
