@@ -11,7 +11,6 @@ func TestWrap(t *testing.T) {
 	long := strings.Repeat("x", 85)
 	for _, lines := range [][]string{
 		{long + long},
-		{long + " molly run a.ded --crashes 0 --nodes a,b"},
 		{Style{Colour: true}.Paint(Good, long) + " fits the width"},
 		{long + ";", "a clause stays whole"},
 		{long, `"a name stays whole"`},
@@ -22,6 +21,15 @@ func TestWrap(t *testing.T) {
 		if want := strings.Join(lines, "\n  ") + "\n"; b.String() != want {
 			t.Errorf("got:\n%swant:\n%s", &b, want)
 		}
+	}
+}
+
+func TestCommandStaysOnOneLine(t *testing.T) {
+	command := "molly run a.ded" + strings.Repeat(" --omit a:b:1", 20)
+	var b strings.Builder
+	(&printer{w: &b}).note(summary.Statement{Text: "To reproduce:", Command: command})
+	if !strings.Contains(b.String(), command+"\n") {
+		t.Errorf("got:\n%s", &b)
 	}
 }
 
