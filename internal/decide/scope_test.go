@@ -54,7 +54,7 @@ func (s sequencer) String() string {
 func (s sequencer) after(messages int) int { return s.first + messages*s.step }
 
 // objection describes what is false about a scope, or returns "".
-func (s sequencer) objection(t *testing.T, scope *decide.Scope) string {
+func (s sequencer) objection(t *testing.T, scope *decide.Theorem) string {
 	p, o := problemOf(t, s.String()).Source, scope.Proof.Options
 	largest := int(o.Caps["seq"])
 	for _, definition := range scope.Constants {
@@ -87,7 +87,7 @@ func TestLawScopesHold(t *testing.T) {
 			first: 10 * (number % 4), step: 1 + number%7, claimed: 1 + number/2%3,
 			flawed: []int{0, 0, 0, 5, 0}[number%5],
 		}
-		var last decide.Coverage
+		var last *decide.Theorem
 		for _, work := range []meter.Work{meter.Second / 8, meter.Second / 2, 2 * meter.Second} {
 			var spent meter.Work
 			counted := meter.Counting(t.Context(), &spent)
@@ -102,11 +102,11 @@ func TestLawScopesHold(t *testing.T) {
 			if !refuted && work >= meter.Second && spent > work*3/2 {
 				t.Errorf("work %d: spent %d\n%s", work, spent, s)
 			}
-			last = answer.Coverage()
-			if last.Scope == nil {
+			last = answer.Smaller(decide.Safety)
+			if last == nil {
 				continue
 			}
-			if problem := s.objection(t, last.Scope); problem != "" {
+			if problem := s.objection(t, last); problem != "" {
 				t.Errorf("work %d: %s\n%s", work, problem, s)
 			}
 		}
@@ -114,8 +114,8 @@ func TestLawScopesHold(t *testing.T) {
 			continue
 		}
 		lowers := s.guard == "input"
-		if last.Scope == nil || (last.Scope.Constants != nil) != lowers {
-			t.Errorf("got the scope %+v\n%s", last.Scope, s)
+		if last == nil || (last.Constants != nil) != lowers {
+			t.Fatalf("got the scope %+v\n%s", last, s)
 		}
 		if harmless := lowers && !s.progress; (last.Guards != nil) != harmless {
 			t.Errorf("got the guards %v\n%s", last.Guards, s)
@@ -131,7 +131,7 @@ func TestFalseScopesAreRejected(t *testing.T) {
 	} {
 		p := problemOf(t, s.String())
 		proof := &prove.Result{Options: prove.Options{Spec: p.Spec, Nodes: p.Nodes}}
-		if s.objection(t, &decide.Scope{Constants: []string{"Max=3"}, Proof: proof}) == "" {
+		if s.objection(t, &decide.Theorem{Constants: []string{"Max=3"}, Proof: proof}) == "" {
 			t.Errorf("Max=3 is accepted for\n%s", s)
 		}
 	}
@@ -150,7 +150,7 @@ const auction = `
 	never("invented bid") :- volume(H, N), price(H, K), N > 3 * K * K;`
 
 // scopesWithin returns the scopes that a search proves within some work, the first one first.
-func scopesWithin(t *testing.T, text string, work meter.Work) (scopes []string, last *decide.Scope) {
+func scopesWithin(t *testing.T, text string, work meter.Work) (scopes []string, last *decide.Theorem) {
 	t.Helper()
 	var trace worktrace.Trace
 	answer, err := decide.DecideWithin(trace.Attach(t.Context()), problemOf(t, text), decide.Options{NoDeepening: true}, work)
