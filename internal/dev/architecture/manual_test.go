@@ -28,7 +28,7 @@ var (
 )
 
 // foreign has the flags and keys of other programs and of sample messages that the manual shows.
-var foreign = strings.Fields(`--unsat --out-itf --unixctl "mcpServers" "Data" --name --data-dir --log-level --initial-cluster
+var foreign = strings.Fields(`--unsat --out-itf --unixctl "mcpServers" "args" "Data" --name --data-dir --log-level --initial-cluster
 	--advertise-client-urls --initial-advertise-peer-urls --listen-client-urls --listen-peer-urls`)
 
 // inventory has what the product defines, and what its tests mention.
