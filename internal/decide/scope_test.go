@@ -13,6 +13,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -131,7 +132,7 @@ func TestFalseScopesAreRejected(t *testing.T) {
 	} {
 		p := problemOf(t, s.String())
 		proof := &prove.Result{Options: prove.Options{Spec: p.Spec, Nodes: p.Nodes}}
-		if s.objection(t, &decide.Theorem{Constants: []string{"Max=3"}, Proof: proof}) == "" {
+		if s.objection(t, &decide.Theorem{Part: claim.Part{Constants: []string{"Max=3"}}, Proof: proof}) == "" {
 			t.Errorf("Max=3 is accepted for\n%s", s)
 		}
 	}
