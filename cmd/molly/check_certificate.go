@@ -208,7 +208,7 @@ func (t *tool) checkBounded(ctx context.Context, k *certificateCheck, program *m
 		}
 	}
 	return t.accept(k, read, "verify", out, func() error {
-		return text.CheckedFor(&t.Out, t.style, program.Name(), p, c, cnf, lrat)
+		return text.Checked(&t.Out, t.style, program.Name(), p, c, cnf, lrat)
 	})
 }
 

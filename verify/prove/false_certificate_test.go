@@ -141,7 +141,7 @@ func checkClaimedVerdict(t *testing.T, q falseProperty, version int, violated bo
 		c.Program = legacy.Digests(p)[0]
 	}
 	if verdict == certify.Certified {
-		plain, err := certify.Ask(t.Context(), p.Datalog(), &c.Question)
+		plain, err := certify.AskPruned(t.Context(), p.Datalog(), &c.Question, nil)
 		must(t, err)
 		c.CNF = plain.DIMACS()
 		c.Proof = "0\n"
@@ -180,7 +180,7 @@ func TestFailureFreeOutcomesCannotCertifyATransientRelation(t *testing.T) {
 	c.Question = certify.Question{
 		Program: certify.Identity(p), Nodes: o.Nodes, Spec: o.Bounded(5, 2), Outcomes: certify.FailureFree,
 	}
-	plain, err := certify.Ask(t.Context(), p.Datalog(), &c.Question)
+	plain, err := certify.AskPruned(t.Context(), p.Datalog(), &c.Question, nil)
 	must(t, err)
 	c.CNF, c.Proof = plain.DIMACS(), "0\n"
 	wantRejection(t, certify.Check(t.Context(), p, c, nil), "does not cover transient relations")
