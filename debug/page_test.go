@@ -146,7 +146,7 @@ func TestPage(t *testing.T) {
 	p.Wait(`view.path.at(-1).kind === "change" && view.nodes.some(n => n.items.some(i => i.body && i.body.Term === 40))`)
 	// Settle the network and crash a node, then check that a reload keeps the view.
 	p.keys("s")
-	p.Wait(`/messages delivered/.test(view.message)`)
+	p.Wait(`/messages? delivered/.test(view.message)`)
 	p.keys("c")
 	p.Wait(`view.nodes.some(n => n.status === "down")`)
 	before := p.Text(`JSON.stringify([view.current, view.states.length, view.nodes.map(n => n.state)])`)
@@ -186,7 +186,7 @@ func TestReconfigurationInTheBrowser(t *testing.T) {
 	settle := func() {
 		version := p.Text(`view.version`)
 		p.keys("s")
-		p.Wait(`view.version > ` + version + ` && /messages delivered|violation/.test(view.message)`)
+		p.Wait(`view.version > ` + version + ` && /messages? delivered|violation/.test(view.message)`)
 	}
 	cut := func(names ...string) {
 		links := p.Text(`view.cuts.length`)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"molly/internal/base/atomicfile"
+	"molly/internal/base/numeral"
 	"molly/node"
 	"molly/node/predicate"
 	"molly/node/session"
@@ -79,6 +80,10 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, endpoint string) {
 		http.NotFound(w, r)
 		return
 	}
+	reads := endpoint == "why" || endpoint == "rules" || endpoint == "save"
+	if !reads {
+		s.session.Differs = nil
+	}
 	out, err := do(s, q)
 	if endpoint == "do" || endpoint == "partition" || endpoint == "heal" {
 		s.noteStop()
@@ -86,7 +91,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, endpoint string) {
 	if err != nil {
 		out.Error = err.Error()
 	}
-	if endpoint != "why" && endpoint != "rules" && endpoint != "save" {
+	if !reads {
 		s.notify()
 	}
 	writeJSON(w, out)
@@ -104,7 +109,7 @@ func (s *Server) noteStop() {
 var requests = map[string]func(s *Server, q request) (response, error){
 	"do": (*Server).do, "travel": (*Server).travel, "name": (*Server).name, "settle": (*Server).settle,
 	"random": (*Server).random, "until": (*Server).until, "break": (*Server).setBreak, "partition": (*Server).partition, "heal": (*Server).heal,
-	"why": (*Server).why, "rules": (*Server).rules, "save": (*Server).save,
+	"why": (*Server).why, "rules": (*Server).rules, "save": (*Server).save, "reload": (*Server).reload,
 }
 
 // do executes an action.
@@ -141,6 +146,19 @@ func (s *Server) travel(q request) (response, error) {
 	return response{}, s.session.Travel(s.session.States[q.State])
 }
 
+// reload restarts the processes of all nodes, and replays the path.
+func (s *Server) reload(request) (response, error) {
+	if s.session.System.Reload == nil {
+		return response{}, errors.New("the nodes are not processes that the debugger has started")
+	}
+	s.message = ""
+	if err := s.session.Reload(); err != nil {
+		return response{}, err
+	}
+	s.message = "restarted all nodes and replayed " + numeral.Count(s.session.Current.Depth, "step")
+	return response{}, nil
+}
+
 // name sets or clears the name of a state.
 func (s *Server) name(q request) (response, error) {
 	if q.State < 0 || q.State >= len(s.session.States) {
@@ -162,7 +180,7 @@ const maxSteps = 1000
 // violated.
 func (s *Server) settle(request) (response, error) {
 	any := func(*node.Item) bool { return true }
-	return s.run(maxSteps, "messages delivered", func() *node.Item { return s.session.Oldest(any) })
+	return s.run(maxSteps, func(n int) string { return numeral.Count(n, "message") + " delivered" }, func() *node.Item { return s.session.Oldest(any) })
 }
 
 // random delivers messages and fires timers in a random order. The seed depends on the current
@@ -173,7 +191,7 @@ func (s *Server) random(q request) (response, error) {
 		return response{}, fmt.Errorf("invalid step count %d: expected 1 to %d", q.Steps, maxSteps)
 	}
 	r := rand.New(rand.NewPCG(uint64(s.session.Current.Number), uint64(len(s.session.States)))) //nolint:gosec // no secret
-	return s.run(q.Steps, "random steps", func() *node.Item {
+	return s.run(q.Steps, func(n int) string { return numeral.Count(n, "random step") }, func() *node.Item {
 		if can := s.session.World.Enabled(nil); len(can) > 0 {
 			return can[r.IntN(len(can))]
 		}
@@ -182,14 +200,14 @@ func (s *Server) random(q request) (response, error) {
 }
 
 // run takes the steps that next chooses, until it returns nil, a breakpoint holds or an invariant
-// is violated.
-func (s *Server) run(limit int, endpoint string, next func() *node.Item) (response, error) {
+// is violated. describe words the number of steps taken.
+func (s *Server) run(limit int, describe func(n int) string, next func() *node.Item) (response, error) {
 	s.message = ""
 	watch := s.watch()
 	for n := range limit {
 		it := next()
 		if it == nil {
-			s.message = fmt.Sprintf("%d %s", n, endpoint)
+			s.message = describe(n)
 			return response{}, nil
 		}
 		a := node.Action{Kind: node.Deliver, Item: it.ID}
@@ -202,7 +220,7 @@ func (s *Server) run(limit int, endpoint string, next func() *node.Item) (respon
 			return response{}, err
 		}
 		if e.Violation != nil && before == nil {
-			s.message = "stopped at a violation: " + e.Violation.Text
+			s.message = "stopped at the violation"
 			return response{}, nil
 		}
 		if hit := watch(); hit != "" {
@@ -210,7 +228,7 @@ func (s *Server) run(limit int, endpoint string, next func() *node.Item) (respon
 			return response{}, nil
 		}
 	}
-	s.message = fmt.Sprintf("%d %s", limit, endpoint)
+	s.message = describe(limit)
 	return response{}, nil
 }
 
@@ -316,7 +334,7 @@ func (s *Server) open(r *http.Request) response {
 	if err != nil {
 		return response{Error: "cannot open the trace: " + err.Error()}
 	}
-	s.message = ""
+	s.message, s.session.Differs = "", nil
 	err = s.session.Open(t)
 	s.notify()
 	if err != nil {
@@ -424,15 +442,16 @@ func (s *Server) start(q request) error {
 		}})
 		s.mu.Lock()
 		defer s.mu.Unlock()
+		depth, tried := numeral.Count(found.Depth, "step"), numeral.Count(found.Executions, "execution")
 		switch {
-		case found.Holds:
-			s.message = fmt.Sprintf("%s: after %d steps, %d executions tried", q.Condition, len(found.Steps), found.Executions)
+		case found.Holds && err == nil:
+			s.message = fmt.Sprintf("%s: after %s, %s tried", q.Condition, numeral.Count(len(found.Steps), "step"), tried)
 		case errors.Is(err, context.Canceled):
-			s.message = fmt.Sprintf("cancelled: not reached within %d steps, %d executions tried", found.Depth, found.Executions)
+			s.message = fmt.Sprintf("cancelled: not reached within %s, %s tried", depth, tried)
 		case err != nil:
 			s.message = "the search failed: " + err.Error()
 		default:
-			s.message = fmt.Sprintf("not reached within %d steps, %d executions tried", found.Depth, found.Executions)
+			s.message = fmt.Sprintf("not reached within %s, %s tried", depth, tried)
 		}
 		s.search = nil
 		s.notify()

@@ -75,8 +75,8 @@ type Server struct {
 	finished bool
 }
 
-// New returns a server that takes ownership of a session. It cannot show the intermediate node
-// states of steps that were already taken, so prefer Server.Open for loading a trace.
+// New returns a server that takes ownership of a session. It shows fewer details of the steps
+// that were already taken, so prefer Server.Open for loading a trace.
 func New(x *session.Session, o Options) *Server {
 	secret := make([]byte, 16)
 	_, _ = rand.Read(secret) // it never fails
@@ -87,16 +87,8 @@ func New(x *session.Session, o Options) *Server {
 			N: st.Number, Parent: st.Parent.Number, Depth: st.Depth, Text: st.Kind.String(), Kind: st.Kind.String(), Type: st.Type, Node: st.Node, From: -1, Cause: -1, Broken: st.Broken,
 		})
 	}
-	last := map[int]int{} // by node: the session state after its last step
 	for i, st := range x.Current.Path() {
-		e := x.World.Events()[i]
-		s.states[st.Number] = s.state(st, e)
-		if e.Node >= 0 {
-			last[e.Node] = st.Number
-		}
-	}
-	for n, number := range last {
-		s.states[number].after = encode(x.World.State(n))
+		s.states[st.Number] = s.state(st, x.World.Events()[i])
 	}
 	x.Seen = s.addState
 	return s
@@ -116,6 +108,9 @@ func (s *Server) Serve(ctx context.Context, l net.Listener, tell func(url string
 	s.host = l.Addr().String()
 	server := &http.Server{Handler: s, ReadHeaderTimeout: 10 * time.Second, BaseContext: func(net.Listener) context.Context { return ctx }}
 	tell("http://" + s.host + "/" + s.token + "/")
+	watching, stopWatching := context.WithCancel(ctx)
+	defer stopWatching()
+	go s.watchLogs(watching)
 	done := make(chan error, 1)
 	go func() { done <- server.Serve(l) }()
 	select {

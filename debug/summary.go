@@ -22,7 +22,7 @@ func summarize(body json.RawMessage) string {
 		fields["src"] != nil && fields["dest"] != nil && fields["body"] != nil {
 		body = fields["body"]
 	}
-	return abbreviate(string(body))
+	return abbreviate(unescape(string(body)))
 }
 
 // clock returns the time field of a node state, or "" if it has none.
@@ -52,7 +52,7 @@ func (r relations) tuples(next bool) map[string]bool {
 			text := name
 			if len(row) > 1 {
 				args := encode(row[1:])
-				text = fmt.Sprintf("%s(%s)", name, args[1:len(args)-1])
+				text = fmt.Sprintf("%s(%s)", name, unescape(string(args[1:len(args)-1])))
 			}
 			set[text] = true
 		}

@@ -1,9 +1,11 @@
 package debug
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/node"
 	"molly/node/session"
@@ -31,7 +33,31 @@ type view struct {
 	Saves     bool           `json:"saves"`
 	Recorded  bool           `json:"recorded,omitempty"`
 	Stops     []int          `json:"stops,omitempty"` // the states that end a group of cuts or heals
+
+	Tip     int             `json:"tip"`               // the end of the branch through Current that was visited last
+	Tuple   string          `json:"tuple,omitempty"`   // the tuple that the violation of a Dedalus program names
+	Differs *differenceView `json:"differs,omitempty"` // the first step that the last request repeated with another result
+	Reloads bool            `json:"reloads"`           // the nodes are processes that can be restarted
 }
+
+// differenceView is the difference between two results of one step.
+type differenceView struct {
+	Step   int    `json:"step"`
+	What   string `json:"what"`
+	Before string `json:"before"`
+	Now    string `json:"now"`
+}
+
+func newDifference(d *trace.Difference) *differenceView {
+	if d == nil {
+		return nil
+	}
+	text := func(value string) string { return cmp.Or(unescape(headline(value)), "none") }
+	return &differenceView{Step: d.N, What: d.What, Before: text(d.Recorded), Now: text(d.Now)}
+}
+
+// silenced is a Dedalus node, which can crash as in a spec's run: it still takes steps, but sends nothing.
+type silenced interface{ Silenced() bool }
 
 type nodeView struct {
 	Name   string          `json:"name"`
@@ -41,6 +67,9 @@ type nodeView struct {
 	Before json.RawMessage `json:"before,omitempty"` // for the node that took the last step: its previous state
 	Moved  bool            `json:"moved"`
 	Items  []itemView      `json:"items"`
+
+	Editable bool   `json:"editable"`
+	Log      string `json:"log,omitempty"` // the end of its standard error
 }
 
 type itemView struct {
@@ -52,25 +81,27 @@ type itemView struct {
 	Waits string          `json:"waits,omitempty"` // why it cannot be delivered now
 	Cause int             `json:"cause"`
 
-	Summary string `json:"summary,omitempty"` // the start of the body
+	Summary  string `json:"summary,omitempty"` // the start of the body
+	Editable bool   `json:"editable"`
 }
 
 // stateView is a state of the history and the event that led to it, for the tree and the diagram.
 // It is immutable.
 type stateView struct {
-	N      int      `json:"n"`
-	Parent int      `json:"parent"` // -1 for the root
-	Depth  int      `json:"depth"`
-	Text   string   `json:"text"`
-	Kind   string   `json:"kind"`
-	Type   string   `json:"type,omitempty"`
-	Node   int      `json:"node"`  // the node at which it happened, or -1
-	From   int      `json:"from"`  // the sender of the message, or -1
-	Cause  int      `json:"cause"` // the path index of the event that created the item, or -1
-	Notes  []string `json:"notes,omitempty"`
-	Bad    string   `json:"bad,omitempty"`
-	Broken string   `json:"broken,omitempty"`
-	Stop   bool     `json:"stop,omitempty"` // a breakpoint held when the state was first seen
+	N       int      `json:"n"`
+	Parent  int      `json:"parent"` // -1 for the root
+	Depth   int      `json:"depth"`
+	Text    string   `json:"text"`
+	Kind    string   `json:"kind"`
+	Type    string   `json:"type,omitempty"`
+	Node    int      `json:"node"`  // the node at which it happened, or -1
+	From    int      `json:"from"`  // the sender of the message, or -1
+	Cause   int      `json:"cause"` // the path index of the event that created the item, or -1
+	Notes   []string `json:"notes,omitempty"`
+	Bad     string   `json:"bad,omitempty"`
+	Broken  string   `json:"broken,omitempty"`
+	Failure string   `json:"failure,omitempty"` // the headline of Broken
+	Stop    bool     `json:"stop,omitempty"`    // a breakpoint held when the state was first seen
 
 	Summary string   `json:"summary,omitempty"` // the start of the message body
 	Ops     []string `json:"ops,omitempty"`     // client operations invoked or completed
@@ -80,7 +111,7 @@ type stateView struct {
 	Witness bool     `json:"witness,omitempty"` // see Options
 	Related bool     `json:"related,omitempty"`
 
-	after json.RawMessage // the state of the node after its step
+	Differs *differenceView `json:"differs,omitempty"` // from the result that the same step had before
 }
 
 // eventView holds the details of an event on the current path, which the page loads on demand.
@@ -122,7 +153,10 @@ func (s *Server) currentView() *view {
 		Title: s.options.Title, Order: x.System.Order.String(), Current: x.Current.Number, Begun: x.Begun.Number,
 		Message: s.message, Cuts: [][2]string{}, Breaks: []string{}, Commands: s.options.Commands, Explains: s.options.Explain != nil, Saves: s.options.Save != nil,
 		States: s.states, Names: map[int]string{}, Recorded: s.options.Recorded,
-		Stops: s.stops, Violation: s.verdict,
+		Stops: s.stops, Violation: s.verdict, Differs: newDifference(x.Differs), Reloads: x.System.Reload != nil,
+	}
+	for st := x.Current; st != nil; st = st.Next {
+		v.Tip = st.Number
 	}
 	for n := range s.named {
 		v.Names[n] = x.States[n].Name
@@ -133,6 +167,11 @@ func (s *Server) currentView() *view {
 	}
 	for i, name := range x.System.Nodes {
 		n := nodeView{Name: name, Status: w.Status(i).String(), State: encode(w.State(i)), Moved: i == moved, Items: []itemView{}}
+		_, n.Editable = w.Node(i).(node.Editor)
+		n.Log = logOf(w.Node(i))
+		if d, ok := w.Node(i).(silenced); ok && d.Silenced() && w.Status(i) == node.Up {
+			n.Status = "crashed"
+		}
 		if err := w.Broken(i); err != nil {
 			n.Broken = err.Error()
 		}
@@ -143,6 +182,8 @@ func (s *Server) currentView() *view {
 	}
 	for _, it := range w.Pending() {
 		item := itemView{ID: it.ID, Timer: it.Timer, From: x.System.Nodes[it.From], Type: it.Type, Cause: it.Cause}
+		isTick := it.Timer && v.Explains
+		item.Editable = x.System.Decode != nil && !isTick
 		if it.Body != nil {
 			item.Body = encode(it.Body)
 			item.Summary = summarize(item.Body)
@@ -161,6 +202,12 @@ func (s *Server) currentView() *view {
 	}
 	if bad := w.Violation(); bad != nil {
 		v.Violation = bad.Text
+		if slices.ContainsFunc(w.Events(), func(e *node.Event) bool { return e.Violation == bad && e.Broken != nil }) {
+			v.Violation = headline(bad.Text) // the node's column has the whole log
+		}
+		if v.Explains {
+			v.Tuple = strings.TrimPrefix(bad.Fingerprint, "no ")
+		}
 	}
 	for _, b := range s.breaks {
 		v.Breaks = append(v.Breaks, b.text)
@@ -172,7 +219,7 @@ func (s *Server) currentView() *view {
 func (s *Server) before(now *session.State) json.RawMessage {
 	for st := now.Parent; st != nil; st = st.Parent {
 		if st.Node == now.Node {
-			return s.states[st.Number].after
+			return st.NodeState()
 		}
 	}
 	return nil
@@ -181,11 +228,8 @@ func (s *Server) before(now *session.State) json.RawMessage {
 // addState records the view of a new state. The world must be in that state.
 func (s *Server) addState(st *session.State, e *node.Event) {
 	v := s.state(st, e)
-	if e.Node >= 0 {
-		v.after = encode(s.session.World.State(e.Node))
-		if s.options.Recorded || (s.options.Explain != nil && e.Kind == node.Fire) {
-			v.Clock, v.Gained = clock(v.after), gained(s.before(st), v.after)
-		}
+	if e.Node >= 0 && (s.options.Recorded || (s.options.Explain != nil && e.Kind == node.Fire)) {
+		v.Clock, v.Gained = clock(st.NodeState()), gained(s.before(st), st.NodeState())
 	}
 	v.Stop = slices.ContainsFunc(s.breaks, func(b breakpoint) bool { return b.condition.Eval(s.session.World) })
 	s.states = append(s.states, v)
@@ -193,8 +237,11 @@ func (s *Server) addState(st *session.State, e *node.Event) {
 
 func (s *Server) state(st *session.State, e *node.Event) stateView {
 	v := stateView{
-		N: st.Number, Parent: st.Parent.Number, Depth: st.Depth, Text: trace.Words(s.session.System.Nodes, e), Kind: e.Kind.String(), Type: st.Type,
-		Node: e.Node, From: -1, Cause: e.Cause, Notes: e.Notes, Broken: st.Broken,
+		N: st.Number, Parent: st.Parent.Number, Depth: st.Depth, Text: unescape(trace.Words(s.session.System.Nodes, e)),
+		Kind: e.Kind.String(), Type: st.Type, Node: e.Node, From: -1, Cause: e.Cause, Broken: st.Broken, Differs: newDifference(st.Differs),
+	}
+	for _, note := range e.Notes {
+		v.Notes = append(v.Notes, unescape(note))
 	}
 	v.Witness = slices.Contains(s.options.Witnesses, st.Depth-1)
 	v.Related = slices.Contains(s.options.Related, st.Depth-1)
@@ -202,7 +249,7 @@ func (s *Server) state(st *session.State, e *node.Event) stateView {
 		v.Link = []string{names[e.Action.Node], names[e.Action.To]}
 	}
 	for _, op := range e.Ops {
-		v.Ops = append(v.Ops, abbreviate(op.String()))
+		v.Ops = append(v.Ops, abbreviate(unescape(op.String())))
 	}
 	if e.Item != nil {
 		v.Node = e.Item.To
@@ -214,6 +261,9 @@ func (s *Server) state(st *session.State, e *node.Event) stateView {
 		}
 	} else if v.Node < 0 {
 		v.Node = e.Action.Node
+	}
+	if st.Broken != "" {
+		v.Failure = headline(st.Broken)
 	}
 	if e.Violation != nil {
 		v.Bad = e.Violation.Text
@@ -233,7 +283,7 @@ func (s *Server) event(state int) (v eventView, err error) {
 		return v, fmt.Errorf("state %d is on another branch", state)
 	}
 	e := events[st.Depth-1]
-	v.After, v.Body = s.states[state].after, e.Body
+	v.After, v.Body = st.NodeState(), e.Body
 	if e.Item != nil && e.Kind != node.Change && e.Item.Body != nil {
 		v.Body = encode(e.Item.Body)
 	}

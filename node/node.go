@@ -75,6 +75,12 @@ type Process interface {
 	Kill()
 }
 
+// Logger is a node with a log, such as the standard error of a process.
+type Logger interface {
+	// Log returns the last lines of this execution, each indented and preceded by a newline.
+	Log() string
+}
+
 // Seeded is a node that uses random numbers.
 type Seeded interface {
 	// Seed is called before each step. The seed derives from that of the node's start action and

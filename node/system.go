@@ -44,6 +44,9 @@ type System struct {
 	// Remote marks nodes that run in other processes. Their steps are slow and they may share
 	// files, so by default searches use smaller budgets and run one execution at a time.
 	Remote bool
+	// Reload, if set, ends the processes that are kept for reuse, so that the next execution runs the
+	// nodes' current code.
+	Reload func()
 	// Jobs overrides the default number of concurrent executions.
 	Jobs int
 

@@ -2,6 +2,7 @@
 // Keys and buttons, and the stream of changes.
 
 const isField = (e) => ["INPUT", "TEXTAREA"].includes(e.tagName);
+const takesEnter = (e) => e.matches("button, a[href], summary");
 const isPlain = (event) => view && !event.ctrlKey && !event.metaKey && !event.altKey && !$("keys").open;
 
 document.addEventListener("keydown", (event) => {
@@ -10,7 +11,7 @@ document.addEventListener("keydown", (event) => {
     if (event.key === "Escape") event.target.blur();
     return;
   }
-  if (event.key === "Enter" && event.target.tagName === "BUTTON") return; // it is pressed
+  if (event.key === "Enter" && takesEnter(event.target)) return;
   if (press(event.key)) event.preventDefault();
 });
 
@@ -31,7 +32,7 @@ function typeAhead() {
   while (waiting.length && !working) {
     const key = waiting.shift(), at = document.activeElement;
     if (isField(at)) write(at, key);
-    else if (key === "Enter" && at.tagName === "BUTTON") at.click();
+    else if (key === "Enter" && takesEnter(at)) at.click();
     else press(key);
   }
 }
@@ -64,11 +65,12 @@ function press(key) {
     Enter: () => it && take(it),
     x: () => it && !it.timer && post("do", { kind: "drop", item: it.id }),
     d: () => it && !it.timer && post("do", { kind: "duplicate", item: it.id }),
-    e: () => it && editItem(it),
-    c: () => post("do", { kind: n.status === "up" ? "crash" : n.status === "down" ? "restart" : "start", node: n.name }),
+    e: () => it?.editable && editItem(it),
+    c: () => n.status !== "crashed" && post("do", { kind: { up: "crash", down: "restart", new: "start" }[n.status], node: n.name }),
+    R: () => view.reloads && post("reload"),
     C: () => n.status === "down" && post("do", { kind: "restart", node: n.name, lost: true }),
     p: () => post("partition", { group: [n.name] }), P: partition, k: () => it && !it.timer && post("do", { kind: "cut", node: it.from, to: n.name }),
-    h: () => post("heal"), l: links, m: () => command(n), t: () => editState(n),
+    h: () => post("heal"), l: links, m: () => command(n), t: () => n.editable && editState(n),
     s: () => post("settle"), z: random, b: back, f: forward, "[": () => across(-1), "]": () => across(1), g: goTo, n: nameState, w: why,
     r: () => view.explains && rules(n), S: saveOnServer, o: () => $("open").click(), B: setBreak,
     u: () => $("condition").focus(), "?": () => $("keys").showModal(),
@@ -91,6 +93,7 @@ $("why").addEventListener("click", why);
 $("detail-close").addEventListener("click", closeDetail);
 $("detail-expand").addEventListener("click", () => $("detail").classList.toggle("full"));
 $("random").addEventListener("click", random);
+$("reload").addEventListener("click", () => post("reload"));
 $("heal").addEventListener("click", () => post("heal"));
 $("cancel").addEventListener("click", () => post("cancel"));
 $("help").addEventListener("click", () => $("keys").showModal());

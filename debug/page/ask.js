@@ -97,7 +97,7 @@ async function explain(tuple) {
 
 function why() {
   if (!view.explains) return say("lineage is available only for Dedalus programs", true);
-  askText('tuple to explain, such as log("b", "x")@3; _ matches any value', "", explain);
+  askText('tuple to explain, such as log("b", "x")@3; _ matches any value', view.tuple ?? "", explain);
 }
 
 async function rules(n) {

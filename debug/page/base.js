@@ -122,15 +122,32 @@ async function renew() {
   }
 }
 
+/** Lists both results of a step. @param {{before: string, now: string}} d */
+const bothResults = (d) => el("dl", {}, el("dt", {}, "before"), el("dd", {}, d.before), el("dt", {}, "now"), el("dd", {}, d.now));
+
+/** Reports a step that the last request repeated with another result. */
+function drawDifference() {
+  const d = view.differs;
+  $("differs").hidden = !d;
+  if (!d) return;
+  const reason = view.reloads ? "The code has changed, or a node is not deterministic." : "A node is not deterministic.";
+  $("differs").replaceChildren(
+    el("p", {}, el("b", {}, `Step ${d.step} differs from its earlier result in ${d.what}.`), ` ${reason} The history has both results. `,
+      view.reloads ? el("button", { onclick: () => post("reload") }, "Restart all nodes and keep the path") : null),
+    bothResults(d));
+}
+
 // draw draws everything.
 function draw() {
   document.title = `${view.title}: molly debug`;
   $("title").textContent = view.title;
-  if (view.search) say(`searching for ${view.search.condition}: ${view.search.executions} executions, depth ${view.search.depth}`);
+  if (view.search) say(`searching for ${view.search.condition}: ${counted(view.search.executions, "execution")}, depth ${view.search.depth}`);
   else if (problem) say(problem, true);
-  else if (view.violation) say(`violation: ${view.violation}` + (view.message && !view.message.includes(view.violation) ? `\n${view.message}` : ""), true);
+  else if (view.violation) say(`violation: ${view.violation}` + (view.message ? `\n${view.message}` : ""), true);
   else say(view.message || "");
   document.body.classList.toggle("recorded", Boolean(view.recorded));
+  drawDifference();
+  $("reload").hidden = !view.reloads;
   $("why").hidden = !view.explains;
   $("cancel").hidden = !view.search;
   $("heal").hidden = view.cuts.length === 0;

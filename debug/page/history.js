@@ -3,17 +3,14 @@
 
 let tree = new Map(); // see buildTree
 let sliced = false; // the server marks the steps that a violation depends on
-const visited = new Map(); // by state: the child on the most recently visited branch
+const visited = new Map(); // by state: the child on the current branch
 const PAGE = 100; // steps listed on each side of the current one
 
 /** @param {number} state */
 const travel = (state) => post("travel", { state });
 
 /** @param {number} state */
-function successor(state) {
-  const children = tree.get(state).children.map((child) => child.state.n);
-  return children.includes(visited.get(state)) ? visited.get(state) : children.at(-1);
-}
+const successor = (state) => visited.get(state);
 
 /** Returns the current branch, including the steps after the current state. */
 function branch() {
@@ -51,8 +48,8 @@ function rails({ vertex, count, column, forks }, pitch) {
 function stepLines(s) {
   const line = (kind, text) => (text ? el("span", { class: kind }, text) : null);
   return [line("clock", s.clock && (view.explains ? `@${s.clock}` : s.clock)), stepText(s), line("tag", view.names[s.n]),
-    line("tag", s.stop && "breakpoint"), line("tag", s.witness && "witness"), line("body", s.summary),
-    ...stepNotes(s).map((note) => line("body", note)), line("broken", s.broken || (s.firstBad && s.bad.split("\n")[0]))];
+    line("tag", s.stop && "breakpoint"), line("tag", s.witness && "witness"), line("tag", s.differs && "differs"), line("body", s.summary),
+    ...stepNotes(s).map((note) => line("body", note)), line("broken", s.failure || (s.firstBad && s.bad.split("\n")[0]))];
 }
 
 /**
@@ -92,7 +89,7 @@ function listSteps(state) {
   const words = $("filter").value.toLowerCase().split(/\s+/).filter(Boolean);
   const current = new Set(branch());
   const matches = (s) => current.has(s) && words.every((word) => searchText(s).includes(word));
-  const all = layoutTree(tree.get(0), (s) => !current.has(s) && !view.names[s.n] && !s.firstBad);
+  const all = layoutTree(tree.get(0), (s) => !current.has(s) && !view.names[s.n] && !s.firstBad && !s.differs);
   const listed = (row) => words.length === 0 || matches(row.vertex.state);
   const steps = all.filter(listed), target = all.findIndex((row) => row.vertex.state.n === state);
   const at = Math.max(0, all.slice(0, target + 1).filter(listed).length - 1);
@@ -113,7 +110,8 @@ function drawTree() {
   tree = buildTree(view.states, (s) => stops.has(s.n) || s.n in view.names || s.firstBad);
   sliced = view.states.some((s) => s.witness || s.related);
   $("legend-witness").hidden = !view.states.some((s) => s.witness);
-  for (let v = tree.get(view.current); v.parent; v = v.parent) visited.set(v.parent.state.n, v.state.n);
+  visited.clear();
+  for (let v = tree.get(view.tip); v.parent; v = v.parent) visited.set(v.parent.state.n, v.state.n);
   $("first").disabled = $("back").disabled = view.current === 0;
   $("last").disabled = $("forward").disabled = successor(view.current) === undefined;
   listSteps(view.current);

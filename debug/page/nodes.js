@@ -12,6 +12,7 @@ function drawNodes() {
   const scrolled = panes().map((pane) => pane.scrollTop);
   $("nodes").replaceChildren(...view.nodes.map((n, i) => node(n, i)));
   panes().forEach((pane, k) => { pane.scrollTop = scrolled[k] ?? 0; });
+  for (const log of $("nodes").querySelectorAll(".log")) log.scrollTop = log.scrollHeight;
   const items = view.nodes[selected.node].items;
   selected.item = Math.max(0, Math.min(selected.item, items.length - 1));
   if (focused || document.activeElement === document.body) focusItem();
@@ -45,14 +46,14 @@ function focusItem() {
 }
 
 function node(n, i) {
-  const up = n.status === "up";
+  const up = n.status === "up", silent = n.status === "crashed";
   const acts = el("span", { class: "acts control" });
   const act = (label, title, f) => acts.append(el("button", { title, tabindex: "-1", onclick: f }, label));
   if (n.status === "new") act("Start", "start the node", () => post("do", { kind: "start", node: n.name }));
   if (up) {
     act("Crash", "crash the node (c)", () => post("do", { kind: "crash", node: n.name }));
     act("Command", "send the node a command (m)", () => command(n));
-    act("Edit", "edit the node state (t)", () => editState(n));
+    if (n.editable) act("Edit", "edit the node state (t)", () => editState(n));
   }
   if (n.status === "down") {
     act("Restart", "restart the node from its disk (c)", () => post("do", { kind: "restart", node: n.name }));
@@ -61,12 +62,14 @@ function node(n, i) {
   act("Isolate", "isolate the node (p)", () => post("partition", { group: [n.name] }));
   const items = el("ul", { class: "items" });
   n.items.forEach((it, k) => items.append(item(n, i, it, k)));
-  if (view.explains && up) act("Rules", "the rules that fired in the last step (r)", () => rules(n));
+  if (view.explains && (up || silent)) act("Rules", "the rules that fired in the last step (r)", () => rules(n));
   const state = el("div", { class: "tree" });
   state.append(json(n.state, n.moved ? n.before : undefined, String(i), "state", true));
   return el("article", { class: `node${n.moved ? " moved" : ""}${up ? "" : " down"}`, id: `node-${i}`, tabindex: "-1", style: { "--c": colour(n.name) }, "aria-label": n.name },
     el("h3", {}, el("span", { class: "name" }, n.name), up ? null : el("span", { class: "status" }, n.status), acts),
-    n.broken ? el("p", { class: "broken" }, n.broken) : null, items, el("p", { class: "overflow" }), state);
+    silent ? el("p", { class: "hint" }, "As in the spec's model, it still ticks, but sends nothing to others.") : null,
+    n.broken ? el("pre", { class: "broken log" }, n.broken) : null, items, el("p", { class: "overflow" }), state,
+    n.log ? el("h2", {}, "Standard error") : null, n.log ? el("pre", { class: "log" }, n.log) : null);
 }
 
 function item(n, i, it, k) {
@@ -113,7 +116,8 @@ function detailItem(n, it) {
     const parts = [];
     if (it.waits) parts.push(el("p", {}, `blocked: ${it.waits}`));
     parts.push(el("pre", {}, it.body === undefined ? "no body" : pretty(it.body)));
-    const buttons = el("p", { class: "control" }, el("button", { title: "e", onclick: () => editItem(it) }, "Edit body"), " ");
+    const buttons = el("p", { class: "control" });
+    if (it.editable) buttons.append(el("button", { title: "e", onclick: () => editItem(it) }, "Edit body"), " ");
     if (!it.timer) buttons.append(el("button", { title: "k", onclick: () => post("do", { kind: "cut", node: it.from, to: n.name }) }, "Cut this link"));
     parts.push(buttons);
     return parts;

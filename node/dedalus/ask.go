@@ -7,13 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"molly/eval"
+	"molly/datalog"
 	"molly/node"
 	"molly/provenance"
 )
 
 // Ask explains why a tuple such as log("b", "x")@3 holds or does not hold at that local time of its
-// node. The time defaults to the node's last step, and _ matches anything.
+// node. The time defaults to the node's last step, and _ matches anything. A tuple of pre, post or
+// never is explained from the latest steps of all nodes.
 func Ask(w *node.World, text string) (*Explanation, error) {
 	h, err := NewHistory(w)
 	if err != nil {
@@ -24,8 +25,8 @@ func Ask(w *node.World, text string) (*Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
-	if eval.Observed(p)[g.Relation] {
-		return nil, fmt.Errorf("%s is a global relation derived from several nodes: query one of its premises", p.Relations[g.Relation].Name)
+	if global, _ := h.derives(g.Relation); global {
+		return askObserver(w, h.target, g.Fact)
 	}
 	n := slices.Index(w.System.Nodes, g.Args[0].Text())
 	if n < 0 {
@@ -35,17 +36,22 @@ func Ask(w *node.World, text string) (*Explanation, error) {
 	if time == math.MaxInt32 {
 		time = max(1, Of(w, n).Time())
 	}
+	return h.explain(w, n, time, g.Fact)
+}
+
+// explain explains the first tuple of a step that matches a pattern, or why there is none.
+func (h *History) explain(w *node.World, n, time int, pattern datalog.Fact) (*Explanation, error) {
 	if s := h.at(n, time); s != nil {
 		if err := h.open(s); err != nil {
 			return nil, err
 		}
 		for _, f := range s.facts {
-			if matches(g.Fact, f) {
+			if matches(pattern, f) {
 				return h.Why(n, time, f)
 			}
 		}
 	}
-	return h.WhyNot(w, n, time, g.Fact)
+	return h.WhyNot(w, n, time, pattern)
 }
 
 // Explain writes the result of Ask as text.

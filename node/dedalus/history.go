@@ -17,10 +17,12 @@ import (
 // the execution, so normal runs need not store them.
 type History struct {
 	target *target
-	names  []string
+	names  []string // of the nodes, and "" for the observer
 	events []*node.Event
 	steps  [][]*step // by node, in the order of their local times
 	sent   map[node.ID]*sending
+
+	observed []bool // see [datalog.Program.Observed]
 }
 
 // step is a local step of a node.
@@ -59,7 +61,11 @@ func NewHistory(w *node.World) (*History, error) {
 	if !ok {
 		return nil, fmt.Errorf("%s has no lineage: it is not a Dedalus program", w.System.Name)
 	}
-	h := &History{target: first.target, names: w.System.Nodes, events: w.Events(), steps: make([][]*step, len(w.System.Nodes)), sent: map[node.ID]*sending{}}
+	names := append(slices.Clip(w.System.Nodes), "")
+	h := &History{
+		target: first.target, names: names, events: w.Events(), steps: make([][]*step, len(names)), sent: map[node.ID]*sending{},
+		observed: first.target.program.Observed(),
+	}
 	system := *w.System
 	system.Oracle = nil
 	again := node.NewWorld(&system)
@@ -124,7 +130,7 @@ func (h *History) at(n, time int) *step {
 
 // open computes a step's facts and firings.
 func (h *History) open(s *step) error {
-	if s.facts != nil {
+	if s.facts != nil || s.node == h.observer() {
 		return nil
 	}
 	return h.target.with(func(stepper *eval.Stepper) error {
@@ -199,5 +205,5 @@ func (h *History) claim(f datalog.Fact, holds bool) (tuple, text string) {
 
 // reasonKey identifies the explanation of a tuple or pattern at a step.
 func reasonKey(kind Kind, s *step, f datalog.Fact) string {
-	return fmt.Sprint(kind, s.event, f.Relation, datalog.FormatArgs(f.Args))
+	return fmt.Sprint(kind, s.event, s.begins.Time, f.Relation, datalog.FormatArgs(f.Args))
 }

@@ -34,6 +34,9 @@ func (n *Node) Time() int { return n.next.Time - 1 }
 // Holds is all that held at the node's last step, sorted. It must not be changed.
 func (n *Node) Holds() []datalog.Fact { return n.closed }
 
+// Silenced reports whether the node has crashed in the sense of [Silence].
+func (n *Node) Silenced() bool { return n.silent != 0 }
+
 // durable returns the facts that the node has put on stable storage.
 func (n *Node) durable() (list []datalog.Fact) {
 	p := n.target.program

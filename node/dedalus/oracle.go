@@ -170,9 +170,22 @@ func (o *oracle) done(w *node.World) bool {
 // Of returns node i of a world that runs a Dedalus program.
 func Of(w *node.World, i int) *Node { return w.Node(i).(*Node) }
 
-// observe applies the observer rules to the latest facts of all nodes that are up or have finished.
-// As in a run, the stable and ghost facts of a node remain visible while it is down.
+// observe passes the facts that the invariant reads at a time to use.
 func (o *oracle) observe(w *node.World, time int, use func(facts []datalog.Fact)) {
+	err := o.evaluate(w, time, o.target.observed, func(at int, done *eval.Step) {
+		if at == time {
+			use(done.Facts())
+		}
+	})
+	if err != nil {
+		w.Fail(fmt.Errorf("cannot evaluate the invariant: %w", err))
+	}
+}
+
+// evaluate applies the observer rules to the latest facts of all nodes that are up or have finished.
+// As in a run, the stable and ghost facts of a node remain visible while it is down. It first applies
+// them at those of the earlier times that precede time, and passes each result to use.
+func (o *oracle) evaluate(w *node.World, time int, earlier []int, use func(at int, done *eval.Step)) error {
 	var all []datalog.Fact
 	for i := range o.target.nodes {
 		n := Of(w, i)
@@ -187,33 +200,20 @@ func (o *oracle) observe(w *node.World, time int, use func(facts []datalog.Fact)
 			all = append(all, f)
 		}
 	}
-	err := o.target.with(func(s *eval.Stepper) error {
-		seen := func(time int) ([]datalog.Fact, error) {
-			step, err := s.Observe(context.Background(), time, until(all, time), o.faults)
-			if err != nil {
-				return nil, err
-			}
-			return step.Facts(), nil
-		}
-		for _, at := range o.target.observed {
-			if at >= time {
-				break
-			}
-			facts, err := seen(at)
+	before, _ := slices.BinarySearch(earlier, time)
+	return o.target.with(func(s *eval.Stepper) error {
+		for _, at := range append(earlier[:before:before], time) {
+			done, err := s.Observe(context.Background(), at, until(all, at), o.faults)
 			if err != nil {
 				return err
 			}
-			all = append(all, facts...)
+			use(at, done)
+			if at < time {
+				all = append(all, done.Facts()...)
+			}
 		}
-		facts, err := seen(time)
-		if err == nil {
-			use(facts)
-		}
-		return err
+		return nil
 	})
-	if err != nil {
-		w.Fail(fmt.Errorf("cannot evaluate the invariant: %w", err))
-	}
 }
 
 // until returns the facts up to a time, sorted. A node's clock may be ahead of that time.

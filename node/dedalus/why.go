@@ -74,6 +74,13 @@ func (x *explainer) holds(s *step, f datalog.Fact) int {
 	if !x.load(s) {
 		return 0
 	}
+	if s.node == x.observer() {
+		for _, source := range x.sources(s, f) {
+			if source.has(f) {
+				return x.holds(source, f)
+			}
+		}
+	}
 	tuple, text := x.claim(f, true)
 	key := reasonKey(Holds, s, f)
 	if i, ok := x.made[key]; ok {
@@ -90,6 +97,9 @@ func (x *explainer) holds(s *step, f datalog.Fact) int {
 	x.kept(s, f, i)
 	x.arrived(s, f, i)
 	x.concluded(s, f, i)
+	if s.node == x.observer() && len(x.out.Reasons[i].Children) == 0 {
+		x.addChild(i, Reason{Kind: Given, Event: -1, Text: "on the stable storage of a node that has crashed"})
+	}
 	return i
 }
 

@@ -73,7 +73,7 @@ func TestAsk(t *testing.T) {
 		`log("c", "hello")`:  "was dropped in event 8",
 		`bcast("c", _)`:      "no rule derives it",
 		`nothing("c")`:       "nothing",
-		`post("c", "hello")`: "is a global relation",
+		`post("c", "hello")`: "was dropped in event 8",
 		`log("z", "hello")`:  "has no location",
 	} {
 		x, err := dedalus.Ask(w, ask)

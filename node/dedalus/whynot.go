@@ -54,6 +54,11 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) int {
 	if !x.load(s) {
 		return 0
 	}
+	observing := s.node == x.observer()
+	global, local := x.derives(f.Relation)
+	if observing && local && !global && len(x.sources(s, f)) == 1 {
+		return x.absentAtNodes(w, s, f)[0]
+	}
 	tuple, text := x.claim(f, false)
 	key, time := reasonKey(Missing, s, f), s.begins.Time
 	if i, ok := x.made[key]; ok {
@@ -66,14 +71,12 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) int {
 		return i
 	}
 	p := x.target.program
-	concluded := false
 	sends := false
 	for r := range p.Rules {
 		rule := &p.Rules[r]
-		if rule.Head.Relation != f.Relation {
+		if rule.Head.Relation != f.Relation || x.isGlobal(rule) != observing {
 			continue
 		}
-		concluded = true
 		switch rule.Timing {
 		case datalog.Deductive:
 			x.blocked(w, s, rule, f, i)
@@ -93,9 +96,14 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) int {
 	if sends {
 		x.unsent(w, s, f, i)
 	}
+	if observing && local {
+		for _, reason := range x.absentAtNodes(w, s, f) {
+			x.child(i, reason)
+		}
+	}
 	if purpose := p.Relations[f.Relation].Purpose; purpose == datalog.OccursHelper || purpose == datalog.ChoiceHelper {
 		x.addChild(i, Reason{Kind: NoRule, Event: -1, Text: "no command supplied this input"})
-	} else if !concluded {
+	} else if !global && !local {
 		x.addChild(i, Reason{Kind: NoRule, Event: -1, Text: "no rule derives it, and no fact matches at this time"})
 	}
 	return i
@@ -166,10 +174,14 @@ func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalo
 		return
 	}
 	p := x.target.program
+	searched := *rule
+	if s.node == x.observer() {
+		searched.Location = nil // the observer evaluates the rule for every location
+	}
 	failed, fires := provenance.FailedDerivations(provenance.LocalStep{
 		Program: p, Node: x.names[s.node], Time: s.begins.Time,
 		Tuples: func(pattern datalog.Fact) [][]datalog.Value { return x.tuples(s.node, pattern) },
-	}, rule, f.Args)
+	}, &searched, f.Args)
 	add := func(text string) int {
 		r := x.add(Reason{
 			Kind: Blocked, Node: x.names[s.node], Time: s.begins.Time, Event: s.event,

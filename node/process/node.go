@@ -174,6 +174,14 @@ func (n *Node) State() any {
 	return n.state
 }
 
+// Log implements node.Logger. The log of a process that has failed is a part of its error.
+func (n *Node) Log() string {
+	if n.c == nil || n.c.stderr == nil {
+		return ""
+	}
+	return n.c.stderr.String()
+}
+
 // Close releases the process for the next execution.
 func (n *Node) Close() error {
 	if n.c != nil {

@@ -41,7 +41,9 @@ func System(name string, programs []Program, order node.Order, limit Limits) (s 
 		}
 		names = append(names, x.Name)
 	}
-	return system(name, names, order, p, limit), p.close, nil
+	s = system(name, names, order, p, limit)
+	s.Reload = p.endIdle
+	return s, p.close, nil
 }
 
 func system(name string, names []string, order node.Order, from source, limit Limits) *node.System {
@@ -159,6 +161,17 @@ func (p *programSource) release(i int, c *connection) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.idle[i] = append(p.idle[i], c)
+}
+
+// endIdle ends the processes that no execution uses.
+func (p *programSource) endIdle() {
+	p.mu.Lock()
+	list := slices.Concat(p.idle...)
+	clear(p.idle)
+	p.mu.Unlock()
+	for _, c := range list {
+		_ = c.end() // the error only reports the kill signal
+	}
 }
 
 func (p *programSource) close() {

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -23,6 +24,13 @@ type State struct {
 	Type      string // of the message, timer or command
 	Violation *node.Violation
 	Broken    string
+
+	// Differs is set if an earlier child of the parent has the same action but another result.
+	Differs *trace.Difference
+	// Next is the child that was visited last, or nil.
+	Next *State
+
+	result result
 }
 
 // Session is an execution with its history. It is not safe for concurrent use.
@@ -37,6 +45,9 @@ type Session struct {
 	// Seen, if set, is called for each new state and the event that led to it, while the world is
 	// in that state.
 	Seen func(s *State, e *node.Event)
+	// Differs is the first repeated step that did not have its recorded result, since the caller last
+	// cleared the field. The history keeps both results, as separate branches.
+	Differs *trace.Difference
 }
 
 // New begins a session, with the system's setup done.
@@ -72,34 +83,53 @@ func (x *Session) Do(a node.Action) (*node.Event, error) {
 		return nil, err
 	}
 	for _, step := range x.World.Events()[begin:] { // stabilize can add several
-		x.Current = x.child(step)
+		x.advance(step, nil)
 	}
 	return e, x.World.Err()
 }
 
-// child returns the state that an event leads to, and creates it on the first visit.
-func (x *Session) child(e *node.Event) *State {
-	for _, s := range x.Current.Children {
-		if s.Action.Equal(e.Action) {
-			return s
+// advance moves to the state that an event leads to, and creates it on the first visit. expected is
+// the state that the same step led to before, or nil if any earlier result will do.
+func (x *Session) advance(e *node.Event, expected *State) {
+	now, parent := x.resultOf(e), x.Current
+	var differs *trace.Difference
+	next := expected
+	if expected != nil {
+		differs = expected.result.compare(now)
+	}
+	if differs != nil || expected == nil || expected.Parent != parent {
+		next = x.child(e, now, differs)
+	}
+	if next.Number == len(x.States) {
+		differs = next.Differs
+		parent.Children = append(parent.Children, next)
+		x.States = append(x.States, next)
+		if x.Seen != nil {
+			x.Seen(next, e)
 		}
 	}
-	s := &State{
+	x.Differs = cmp.Or(x.Differs, differs)
+	parent.Next, x.Current = next, next
+}
+
+// child returns the child of the current state that has an event's action and result. If there is
+// none, it returns a new state that is not yet in the tree.
+func (x *Session) child(e *node.Event, now result, differs *trace.Difference) *State {
+	for _, s := range slices.Backward(x.Current.Children) {
+		if !s.Action.Equal(e.Action) {
+			continue
+		}
+		d := s.result.compare(now)
+		if d == nil {
+			return s
+		}
+		differs = cmp.Or(differs, d)
+	}
+	return &State{
 		Number: len(x.States), Parent: x.Current, Action: e.Action, Depth: x.Current.Depth + 1,
-		Node: e.Node, Kind: e.Kind, Type: e.Type, Violation: e.Violation,
+		Node: e.Node, Kind: e.Kind, Type: now.record.Type, Violation: e.Violation, Broken: now.record.Broken,
+		Differs: differs, result: now,
 	}
-	if e.Item != nil {
-		s.Type = e.Item.Type
-	}
-	if e.Broken != nil {
-		s.Broken = e.Broken.Error()
-	}
-	x.Current.Children = append(x.Current.Children, s)
-	x.States = append(x.States, s)
-	if x.Seen != nil {
-		x.Seen(s, e)
-	}
-	return s
 }
 
 // Path returns the states from the root, exclusive, to s.
@@ -113,21 +143,35 @@ func (s *State) Path() []*State {
 }
 
 // Travel moves to a visited state, resetting the nodes unless it is a descendant of the current
-// one. It fails if a step does not replay, for example because a node is nondeterministic, and then
-// stays in the last state reached.
+// one. If a step has another result than before, the rest of the path continues on a new branch; see
+// [Session.Differs]. Travel fails if an action is no longer enabled, and then stays in the last state
+// reached.
 func (x *Session) Travel(to *State) error {
 	path := to.Path()
 	if from := x.Current; from.Depth <= to.Depth && (from.Parent == nil || path[from.Depth-1] == from) {
-		path = path[from.Depth:]
-	} else {
-		x.World.Reset()
-		x.Current = x.States[0]
+		return x.follow(path[from.Depth:])
 	}
+	return x.replay(to)
+}
+
+// replay resets the nodes and follows the path to a state.
+func (x *Session) replay(to *State) error {
+	x.World.Reset()
+	x.Current = x.States[0]
+	return x.follow(to.Path())
+}
+
+// follow repeats the actions of a path that starts at the current state.
+func (x *Session) follow(path []*State) error {
 	for _, s := range path {
-		if _, err := x.World.Do(s.Action); err != nil {
-			return fmt.Errorf("cannot replay step %d of the path to state %d: %w", s.Depth, to.Number, err)
+		e, err := x.World.Do(s.Action)
+		if err != nil {
+			return fmt.Errorf("cannot replay step %d: %w", s.Depth-1, err)
 		}
-		x.Current = s
+		x.advance(e, s)
+		if s == x.Begun {
+			x.Begun = x.Current
+		}
 	}
 	return nil
 }

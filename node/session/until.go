@@ -64,7 +64,7 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 		switch {
 		case errors.Is(err, errFound):
 			f.Holds, f.Steps = true, slices.Clone(u.path)
-			if err := u.back(0); err != nil {
+			if err := u.restore(x); err != nil {
 				return f, err
 			}
 			for _, a := range f.Steps {
@@ -74,15 +74,15 @@ func (x *Session) Until(ctx context.Context, p *predicate.Predicate, o Search) (
 			}
 			return f, nil
 		case err != nil:
-			return f, errors.Join(err, u.back(0))
+			return f, errors.Join(err, u.restore(x))
 		}
 		f.Depth = u.limit
 		if !u.cut || depth == o.MaxDepth {
 			if mistake := cache.Mistake(); mistake != "" {
-				return f, errors.Join(errors.New(mistake), u.back(0))
+				return f, errors.Join(errors.New(mistake), u.restore(x))
 			}
 			f.Exhausted = true
-			return f, u.back(0)
+			return f, u.restore(x)
 		}
 	}
 }
@@ -143,6 +143,13 @@ func (u *until) back(n int) error {
 		}
 	}
 	return nil
+}
+
+// restore returns to the session's current state. The search has replayed its path without comparing
+// the results, so the session replays it once more.
+func (u *until) restore(x *Session) error {
+	u.found.Events += len(u.prefix)
+	return x.replay(x.Current)
 }
 
 // choice is a step that can be tried.

@@ -38,7 +38,7 @@ func (e *NondeterminismError) Error() string {
 
 // CompareEvents returns a *NondeterminismError if two executions of one step differ.
 func CompareEvents(names []string, first, second *node.Event) error {
-	if d := compare(RecordOf(names, first), RecordOf(names, second)); d != nil {
+	if d := RecordOf(names, first).Compare(RecordOf(names, second)); d != nil {
 		return &NondeterminismError{Step: Words(names, first), Difference: d}
 	}
 	return nil

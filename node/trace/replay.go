@@ -69,11 +69,12 @@ func (t *Trace) Compare(names []string, e *node.Event) *Difference {
 	if len(was.Ops) == 0 {
 		is.Ops = nil // the trace may predate the node's reports
 	}
-	return compare(was, is)
+	return was.Compare(is)
 }
 
-// compare returns the first difference between two records of an event.
-func compare(was, is Record) *Difference {
+// Compare returns the first difference from a later record of the same event, or nil.
+func (r Record) Compare(is Record) *Difference {
+	was := r
 	differ := func(what string, a, b any) *Difference {
 		return &Difference{was.N, what, fmt.Sprint(a), fmt.Sprint(b)}
 	}

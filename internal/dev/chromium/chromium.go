@@ -122,6 +122,28 @@ func (p *Page) Do(steps ...chromedp.Action[chromedp.Void]) {
 	}
 }
 
+// Center scrolls the element that an expression yields into view, and returns its center on the screen.
+// The test fails if another element covers that point.
+func (p *Page) Center(element string) (x, y float64) {
+	p.Helper()
+	p.Wait(element)
+	point := p.Text(`((e) => {
+		e.scrollIntoView({ block: "nearest", inline: "nearest" });
+		const box = e.getBoundingClientRect(), x = box.x + box.width / 2, y = box.y + box.height / 2;
+		return e.contains(document.elementFromPoint(x, y)) ? x + " " + y : "covered";
+	})(` + element + `)`)
+	if _, err := fmt.Sscan(point, &x, &y); err != nil {
+		p.Fatalf("%s is %s", element, point)
+	}
+	return x, y
+}
+
+// ClickOn clicks the mouse at the [Page.Center] of an element.
+func (p *Page) ClickOn(element string) {
+	p.Helper()
+	p.Do(chromedp.MouseClickXY(p.Center(element)))
+}
+
 // Run runs a script.
 func (p *Page) Run(script string) {
 	p.Helper()

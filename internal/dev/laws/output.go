@@ -180,7 +180,6 @@ var refusals = []string{
 	"the tuple has no derivation",
 	"was not written, because it would not replay",
 	"--difference requires a run with faults",
-	"is a global relation",
 	"spans several locations",
 	"is not supported: use molly verify",
 }

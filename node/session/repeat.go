@@ -1,0 +1,70 @@
+package session
+
+import (
+	"bytes"
+	"encoding/json"
+	"strings"
+
+	"molly/node"
+	"molly/node/trace"
+)
+
+// result is everything that a step produced. A node whose code has changed, or that is not
+// deterministic, can produce another result when the step is repeated.
+type result struct {
+	record trace.Record
+	// state is the JSON state of the node after the step. It is nil if no node took the step, or if
+	// the world has moved on.
+	state json.RawMessage
+}
+
+// resultOf returns the result of an event of the current execution.
+func (x *Session) resultOf(e *node.Event) result {
+	r := result{record: trace.RecordOf(x.System.Nodes, e)}
+	if e.Node < 0 || e.Index < len(x.World.Events())-1 {
+		return r
+	}
+	var err error
+	if r.state, err = json.Marshal(x.World.State(e.Node)); err != nil {
+		r.state, _ = json.Marshal("cannot be encoded as JSON: " + err.Error()) // a string always encodes
+	}
+	return r
+}
+
+// compare returns the first difference from a later result of the same step, or nil. Unlike the
+// replay of a trace, it also compares texts, because the history displays them.
+func (r result) compare(now result) *trace.Difference {
+	was, is := r.record, now.record
+	differ := func(what, before, after string) *trace.Difference {
+		return &trace.Difference{N: was.N, What: what, Recorded: before, Now: after}
+	}
+	if was.Broken != is.Broken {
+		return differ("the failure of "+is.Node, was.Broken, is.Broken)
+	}
+	if r.state != nil && now.state != nil && !bytes.Equal(r.state, now.state) {
+		return differ("the state of "+is.Node, string(r.state), string(now.state))
+	}
+	if d := was.Compare(is); d != nil {
+		return d
+	}
+	if was.Violation != nil && was.Violation.Text != is.Violation.Text {
+		return differ("the violation", was.Violation.Text, is.Violation.Text)
+	}
+	if before, after := strings.Join(was.Notes, "; "), strings.Join(is.Notes, "; "); before != after {
+		return differ("the notes", before, after)
+	}
+	return nil
+}
+
+// NodeState returns the JSON state of the node that took the last step, or nil if it is unknown.
+func (s *State) NodeState() json.RawMessage { return s.result.state }
+
+// Reload restarts the processes of all nodes, so that they run their current code, and replays the
+// current path as [Session.Travel] does.
+func (x *Session) Reload() error {
+	x.World.Reset()
+	if x.System.Reload != nil {
+		x.System.Reload()
+	}
+	return x.replay(x.Current)
+}
