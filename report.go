@@ -91,6 +91,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	}
 	begun(w)
 	subject := q.Subject()
+	source.Name = subject.Title()
 	var table *report.Tolerance
 	if o.Tolerance != nil {
 		table = &report.Tolerance{Table: o.Tolerance, Command: text.Tolerated{Subject: subject, Table: o.Tolerance}.Command}
@@ -107,7 +108,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	}
 	labels, _ := q.StoredLabels(ctx)
 	return w.Fill(ctx, report.Search{
-		Source: source, Program: q.Program.Program, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
+		Source: source, Program: q.Program.Program, Define: subject.Define, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
 		Coverage: o.Coverage, Tolerance: table, Against: against, Labels: labels, Choice: q.Choice,
 		Command:   subject.SearchCommand(o.Search),
 		Establish: subject.ClaimCommand,

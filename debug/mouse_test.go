@@ -83,7 +83,7 @@ func TestFixedHandler(t *testing.T) {
 	p.click("#back")
 	p.Expect(`$("differs").hidden`, "true")
 	p.click(`#node-0 [data-action="Fire"]`)
-	p.Expect(`/^Step 2 differs.*before.*KeyError.*now\s*none/s.test($("differs").innerText)`, "true")
+	p.Expect(`/^Step 2 has another result.*before.*KeyError.*now\s*none/s.test($("differs").innerText)`, "true")
 	p.click("#inspect")
 	p.Wait(`$("detail-body").innerText.includes("greeted")`)
 	p.Expect(`document.querySelectorAll("[aria-current] .broken, #diagram .bad, #detail .broken, #nodes .broken, #message.bad").length`, "0")
@@ -172,4 +172,6 @@ func TestRunOfASpec(t *testing.T) {
 	p.click("#ask-ok")
 	p.Wait(`$("detail-body").innerText.includes("a matching message from a was dropped")`)
 	p.Picture("spec-run")
+	p.Run(`explain('post("c", "hello")')`)
+	p.Wait(`$("detail-body").innerText.includes("a message from a arrived")`)
 }

@@ -132,7 +132,7 @@ function drawDifference() {
   if (!d) return;
   const reason = view.reloads ? "The code has changed, or a node is not deterministic." : "A node is not deterministic.";
   $("differs").replaceChildren(
-    el("p", {}, el("b", {}, `Step ${d.step} differs from its earlier result in ${d.what}.`), ` ${reason} The history has both results. `,
+    el("p", {}, el("b", {}, `Step ${d.step} has another result than before (${d.what}).`), ` ${reason} The history has both results. `,
       view.reloads ? el("button", { onclick: () => post("reload") }, "Restart all nodes and keep the path") : null),
     bothResults(d));
 }

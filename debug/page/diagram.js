@@ -152,7 +152,7 @@ async function detailEvent(e) {
     const parts = [];
     if (e.bad) parts.push(el("p", { class: "broken" }, `violation: ${e.bad}`));
     if (e.broken && e.broken !== e.bad) parts.push(el("p", { class: "broken" }, e.broken));
-    if (e.differs) parts.push(el("h2", {}, `differs from its earlier result in ${e.differs.what}`), bothResults(e.differs));
+    if (e.differs) parts.push(el("h2", {}, `another result than before (${e.differs.what})`), bothResults(e.differs));
     for (const note of stepNotes(e)) parts.push(el("p", {}, note));
     if (more && more.body !== undefined) parts.push(el("h2", {}, "body"), el("pre", {}, pretty(more.body)));
     if (more && more.after !== undefined) parts.push(el("h2", {}, `${view.nodes[e.node].name} after this event`), el("pre", {}, pretty(more.after)));

@@ -34,6 +34,16 @@ type Subject struct {
 // Name names the program in a sentence.
 func (s Subject) Name() string { return strings.Join(s.Files, " ") }
 
+// Title names the program with the flags that change it.
+func (s Subject) Title() string {
+	s.Include = nil
+	words := append([]string{s.Name()}, s.loaderFlags()...)
+	for _, name := range s.Selected {
+		words = append(words, "--invariant", Quote(name))
+	}
+	return strings.Join(words, " ")
+}
+
 // shown returns a failure model as prose writes it.
 func (s Subject) shown(spec failure.Spec) failure.Spec {
 	return roles.WithRanges(roles.Abbreviate(s.Program, spec))

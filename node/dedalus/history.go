@@ -30,6 +30,7 @@ type step struct {
 	node   int
 	event  int // the index of its tick event
 	begins eval.State
+	silent bool // the node has crashed in the sense of [Silence]
 	inbox  []entry
 	facts  []datalog.Fact // computed on demand
 	fired  []eval.StepFiring
@@ -76,7 +77,7 @@ func NewHistory(w *node.World) (*History, error) {
 		switch e.Kind {
 		case node.Fire:
 			n := Of(again, e.Node)
-			s = &step{node: e.Node, event: e.Index, begins: n.next, inbox: waiting[e.Node]}
+			s = &step{node: e.Node, event: e.Index, begins: n.next, silent: n.Silenced(), inbox: waiting[e.Node]}
 			for _, x := range s.inbox {
 				h.sent[x.item.ID].delivered = s
 			}

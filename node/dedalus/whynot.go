@@ -191,6 +191,8 @@ func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalo
 		return r
 	}
 	switch {
+	case fires && s.silent && rule.Timing == datalog.Asynchronous && f.Args[0] != datalog.String(x.names[s.node]):
+		add("the rule derives it, but " + x.names[s.node] + " has crashed and sends nothing")
 	case fires && rule.Aggregates():
 		add("the aggregate has a different value")
 	case fires:

@@ -27,9 +27,11 @@ type executionData struct {
 type pictureData struct {
 	Tab  string `json:"tab"`
 	Name string `json:"name"` // of its file
-	// Whole names the unfolded version of a lineage diagram, and Boxes is its number of boxes.
+	// Whole names the unfolded version of a lineage diagram, and Boxes is the size of its graph.
 	Whole string `json:"whole,omitempty"`
 	Boxes int    `json:"boxes,omitempty"`
+	// Most is the limit on the boxes of Whole, if the graph exceeds it.
+	Most int `json:"most,omitempty"`
 }
 
 // tableData is a relation. Rows holds run-length encoded row numbers; see ranges.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
@@ -121,9 +122,15 @@ func kindOf(v *verify.Verdict) Kind {
 // files returns the program's sources with the positions of their rules.
 func (f *filler) files() []File {
 	rules := f.Program.Datalog().Rules
+	overrides := map[string]string{}
+	for _, definition := range f.Define {
+		flag, value := dedalus.DefinitionFlag(definition)
+		name, _, _ := strings.Cut(value, "=")
+		overrides[strings.TrimSpace(name)] = flag + " " + value
+	}
 	var list []File
 	for _, s := range f.Program.Sources() {
-		file := File{Name: s.Name, Text: s.Text}
+		file := File{Name: s.Name, Text: s.Text, Overrides: overrides}
 		for i := range rules {
 			if at := rules[i].Pos; at.File == s.Name && at.IsValid() {
 				file.Rules = append(file.Rules, Place{Rule: i, Line: at.Line, Column: at.Column})

@@ -36,6 +36,7 @@ type program struct {
 type piece struct {
 	Code  template.HTML
 	Rules string
+	Flag  string // overrides the declaration
 }
 
 func index(r Report, list []entry) ([]byte, error) {
@@ -56,33 +57,36 @@ func index(r Report, list []entry) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// pieces splits a source file at its rules.
+// pieces splits a source file at its rules and its overridden declarations.
 func pieces(f File) []piece {
-	var list []piece
 	text := syntax.Parse(f.Name, f.Text)
+	rules := map[*syntax.Clause][]string{}
+	for _, at := range f.Rules {
+		c := text.ClauseAt(text.Offset(at.Line, at.Column))
+		rules[c] = append(rules[c], strconv.Itoa(at.Rule))
+	}
+	var list []piece
 	code := highlight.Text{Text: f.Text, Spans: highlight.Spans(text)}
 	done := 0
-	add := func(end int, rules string) {
+	add := func(end int, p piece) {
 		if end > done {
-			list = append(list, piece{template.HTML(code.HTML(done, end)), rules})
+			p.Code = template.HTML(code.HTML(done, end))
+			list = append(list, p)
 			done = end
 		}
 	}
-	for i := 0; i < len(f.Rules); {
-		at := f.Rules[i]
-		var rules []string
-		for ; i < len(f.Rules) && f.Rules[i].Line == at.Line && f.Rules[i].Column == at.Column; i++ {
-			rules = append(rules, strconv.Itoa(f.Rules[i].Rule))
+	for _, c := range text.Clauses {
+		p := piece{Rules: strings.Join(rules[c], " ")}
+		if c.Declares() != syntax.NoRole {
+			p = piece{Flag: f.Overrides[c.Tokens[1].Value]}
 		}
-		start := text.Offset(at.Line, at.Column)
-		c := text.ClauseAt(start)
-		if c == nil || start < done {
+		if p.Rules == "" && p.Flag == "" {
 			continue
 		}
 		last := text.Tokens[c.Last-1]
-		add(start, "")
-		add(last.Pos.Offset+len(last.Value), strings.Join(rules, " "))
+		add(text.Tokens[c.First].Pos.Offset, piece{})
+		add(last.Pos.Offset+len(last.Value), p)
 	}
-	add(len(f.Text), "")
+	add(len(f.Text), piece{})
 	return list
 }

@@ -64,6 +64,8 @@ type Fact struct{ Name, Text string }
 type File struct {
 	Name, Text string
 	Rules      []Place // in source order
+	// Overrides has, by the name of a constant or a role, the flag that replaces its declaration.
+	Overrides map[string]string
 }
 
 // Place is the source position of a rule. Line and Column count characters from 1.

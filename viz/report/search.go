@@ -18,7 +18,9 @@ type Search struct {
 	// Labels, if not nil, rename nodes, relations and values in the figures of steps.
 	Labels *view.Edits
 	sample.Source
-	Program  *dedalus.Program
+	Program *dedalus.Program
+	// Define lists the overridden constants and roles, as [text.Subject] does.
+	Define   []string
 	Outcomes verify.Outcomes
 	Seed     uint64 // of a random search
 	Verdict  *verify.Verdict

@@ -129,6 +129,9 @@ func (p *pictures) lineage(tab, name string, l Lineage) {
 func (p *pictures) expandable(name string, whole viz.Graph) {
 	last := &p.list[len(p.list)-1]
 	last.Boxes = len(whole.Nodes)
+	if last.Boxes > unfolded {
+		last.Most = unfolded
+	}
 	last.Whole = p.write(name+"-whole", lineage.Draw(whole, lineage.Options{Fold: unfolded}))
 }
 

@@ -211,7 +211,7 @@ const report = (() => {
     for (const b of byId("tabs").children) b.setAttribute("aria-selected", String(b.textContent === p.tab));
     const more = byId("whole");
     more.hidden = !p.whole;
-    more.textContent = unfolded.has(p.tab) ? "show summary" : "show all " + p.boxes + " boxes";
+    more.textContent = unfolded.has(p.tab) ? "show summary" : p.most ? `show up to ${p.most} of ${p.boxes} boxes` : `show all ${p.boxes} boxes`;
     byId("pointed").textContent = "";
     const d = drawings.get(nameOf(p));
     byId("save").disabled = !d;
