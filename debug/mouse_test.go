@@ -99,6 +99,14 @@ func TestFixedHandler(t *testing.T) {
 	p.Do(chromedp.SendKeys("#filter", "<b>привет"))
 	p.Wait(`document.querySelectorAll("#tree .step").length === 1`)
 	p.Picture("restarted")
+
+	// A syntax error ends the replay early, but does not lose the path.
+	edit("VERSION = 1", "VERSION = (")
+	p.click("#reload")
+	p.Expect(`[view.path.length, $("differs").innerText.includes("SyntaxError")]`, "2,true")
+	edit(`["helo"]`, `["hello"]`, "VERSION = 1", "VERSION = 3")
+	p.click("#reload")
+	p.Expect(`[view.path.length, view.nodes[1].state.version]`, "4,3")
 }
 
 // A node with unseeded randomness gives each repetition its own branch.

@@ -26,7 +26,7 @@ func Ask(w *node.World, text string) (*Explanation, error) {
 		return nil, err
 	}
 	if global, _ := h.derives(g.Relation); global {
-		return askObserver(w, h.target, g.Fact)
+		return h.askObserver(w, g.Fact)
 	}
 	n := slices.Index(w.System.Nodes, g.Args[0].Text())
 	if n < 0 {

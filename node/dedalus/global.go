@@ -35,7 +35,8 @@ func (h *History) derives(r datalog.RelID) (global, local bool) {
 func (h *History) observer() int { return len(h.names) - 1 }
 
 // askObserver explains a tuple or pattern that the observer derives.
-func askObserver(w *node.World, t *target, goal datalog.Fact) (*Explanation, error) {
+func (h *History) askObserver(w *node.World, goal datalog.Fact) (*Explanation, error) {
+	t := h.target
 	events, time := observedAt(w, t, goal)
 	system := *w.System
 	system.Oracle = nil
@@ -57,19 +58,16 @@ func askObserver(w *node.World, t *target, goal datalog.Fact) (*Explanation, err
 	} else if time > latest {
 		return nil, fmt.Errorf("no node has reached time %d", time)
 	}
-	h, err := NewHistory(then)
-	if err != nil {
-		return nil, err
-	}
 	n := h.observer()
-	err = checker.evaluate(then, time, t.absolute, func(at int, done *eval.Step) {
+	h.observedEvents = len(events)
+	err := checker.evaluate(then, time, t.absolute, func(at int, done *eval.Step) {
 		facts := append(done.Facts(), t.faultFacts(checker.faults)...)
 		h.steps[n] = append(h.steps[n], &step{node: n, event: -1, begins: eval.State{Time: at}, facts: facts, fired: done.Firings()})
 	})
 	if err != nil {
 		return nil, err
 	}
-	return h.explain(then, n, time, goal)
+	return h.explain(w, n, time, goal)
 }
 
 // observedAt returns the events after which a goal is observed, and its time, or 0 for the latest.
@@ -125,8 +123,10 @@ func (x *explainer) sources(s *step, f datalog.Fact) (list []*step) {
 			continue
 		}
 		source := x.at(n, s.begins.Time)
-		if present && len(x.steps[n]) > 0 {
-			source = x.steps[n][len(x.steps[n])-1]
+		for _, candidate := range x.steps[n] {
+			if present && candidate.event < x.observedEvents {
+				source = candidate
+			}
 		}
 		if source != nil && x.load(source) {
 			list = append(list, source)

@@ -22,7 +22,8 @@ type History struct {
 	steps  [][]*step // by node, in the order of their local times
 	sent   map[node.ID]*sending
 
-	observed []bool // see [datalog.Program.Observed]
+	observed       []bool // see [datalog.Program.Observed]
+	observedEvents int    // the number of events that precede the observer's last step
 }
 
 // step is a local step of a node.

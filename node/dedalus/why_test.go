@@ -51,6 +51,7 @@ func TestAsk(t *testing.T) {
 		`log("b", "hello")`:   {`log("b", "hello") holds at time 2`, "log(N, P)@next :- log(N, P)", `log("b", "hello") holds at time 1`, "a message from a arrived in event 4", "bcast(", "a fact of the program"},
 		`log("b", "hello")@1`: {"a message from a arrived"},
 		`log("c", "hello")`:   {`no log("c", "hello") at time 1`, "a matching message from a is pending", `no bcast("c", "hello")`},
+		`post("b", "hello")`:  {`post("b", "hello") holds at time 2`, "a message from a arrived in event 4"},
 		`log("c", _)@7`:       {"c took no step at time 7; its next step is at time 2"},
 	} {
 		x, err := dedalus.Ask(w, ask)

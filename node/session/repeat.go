@@ -2,6 +2,7 @@ package session
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"strings"
 
@@ -60,11 +61,12 @@ func (r result) compare(now result) *trace.Difference {
 func (s *State) NodeState() json.RawMessage { return s.result.state }
 
 // Reload restarts the processes of all nodes, so that they run their current code, and replays the
-// current path as [Session.Travel] does.
+// current path as [Session.Travel] does. If the last replay has failed, for example because of a
+// syntax error in a node, it tries that path again.
 func (x *Session) Reload() error {
 	x.World.Reset()
 	if x.System.Reload != nil {
 		x.System.Reload()
 	}
-	return x.replay(x.Current)
+	return x.replay(cmp.Or(x.unreached, x.Current))
 }

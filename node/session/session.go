@@ -48,6 +48,8 @@ type Session struct {
 	// Differs is the first repeated step that did not have its recorded result, since the caller last
 	// cleared the field. The history keeps both results, as separate branches.
 	Differs *trace.Difference
+
+	unreached *State // the goal of a replay that has failed, until the next step
 }
 
 // New begins a session, with the system's setup done.
@@ -109,7 +111,7 @@ func (x *Session) advance(e *node.Event, expected *State) {
 		}
 	}
 	x.Differs = cmp.Or(x.Differs, differs)
-	parent.Next, x.Current = next, next
+	parent.Next, x.Current, x.unreached = next, next, nil
 }
 
 // child returns the child of the current state that has an event's action and result. If there is
@@ -147,6 +149,7 @@ func (s *State) Path() []*State {
 // [Session.Differs]. Travel fails if an action is no longer enabled, and then stays in the last state
 // reached.
 func (x *Session) Travel(to *State) error {
+	x.unreached = nil
 	path := to.Path()
 	if from := x.Current; from.Depth <= to.Depth && (from.Parent == nil || path[from.Depth-1] == from) {
 		return x.follow(path[from.Depth:])
@@ -166,6 +169,7 @@ func (x *Session) follow(path []*State) error {
 	for _, s := range path {
 		e, err := x.World.Do(s.Action)
 		if err != nil {
+			x.unreached = path[len(path)-1]
 			return fmt.Errorf("cannot replay step %d: %w", s.Depth-1, err)
 		}
 		x.advance(e, s)
