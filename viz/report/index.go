@@ -62,8 +62,10 @@ func pieces(f File) []piece {
 	text := syntax.Parse(f.Name, f.Text)
 	rules := map[*syntax.Clause][]string{}
 	for _, at := range f.Rules {
-		c := text.ClauseAt(text.Offset(at.Line, at.Column))
-		rules[c] = append(rules[c], strconv.Itoa(at.Rule))
+		if start := text.Offset(at.Line, at.Column); start < len(f.Text) {
+			c := text.ClauseAt(start)
+			rules[c] = append(rules[c], strconv.Itoa(at.Rule))
+		}
 	}
 	var list []piece
 	code := highlight.Text{Text: f.Text, Spans: highlight.Spans(text)}
