@@ -27,6 +27,9 @@ type ReportOptions struct {
 	Log *sample.Log
 	// Search holds the options of the search, to display on the page.
 	Search Search
+	// Stated is the result as the page states it. By default it is that of the verdict alone, without
+	// any search for longer runs.
+	Stated *text.Stated
 	// Warnings are displayed on the page.
 	Warnings dedalus.Diagnostics
 	// Coverage, if set, adds the result of [Question.Coverage] to the page.
@@ -106,14 +109,35 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 			return fixed, result.String(), nil
 		}
 	}
+	if o.Stated == nil {
+		o.Stated = new(text.State(subject, text.Search{Verdict: v, Options: o.Search, Choice: q.Choice}, text.Explained{}))
+	}
+	runs = withStated(runs, o.Stated.Finding)
 	labels, _ := q.StoredLabels(ctx)
 	return w.Fill(ctx, report.Search{
 		Source: source, Program: q.Program.Program, Define: subject.Define, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
 		Coverage: o.Coverage, Tolerance: table, Against: against, Labels: labels, Choice: q.Choice,
-		Command:   subject.SearchCommand(o.Search),
-		Establish: subject.ClaimCommand,
-		Replay:    func(sc failure.Scenario) string { return subject.Command("run", sc) },
+		Command: subject.SearchCommand(o.Search),
+		Stated:  *o.Stated,
+		Replay:  func(sc failure.Scenario) string { return subject.Command("run", sc) },
 	}, q.withWork(ctx, withWitnesses(runs, v), v), bounds)
+}
+
+// withStated makes the counterexample that the page's header describes, if any, the first one.
+func withStated(runs []sample.Run, f *verify.Finding) []sample.Run {
+	first := slices.IndexFunc(runs, func(r sample.Run) bool { return r.Finding != nil })
+	if f == nil || first < 1 {
+		return runs
+	}
+	stated := sample.Run{Scenario: f.Scenario, Finding: f}
+	runs = slices.Clone(runs)
+	if i := slices.IndexFunc(runs, func(r sample.Run) bool { return slices.Equal(r.Scenario, f.Scenario) }); i >= first {
+		stated = runs[i]
+		runs = slices.Delete(runs, i, i+1)
+	} else if i >= 0 {
+		return runs
+	}
+	return slices.Insert(runs, first, stated)
 }
 
 // withWitnesses adds the runs that reach the claims of a certified spec, which show why it works.

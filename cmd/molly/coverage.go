@@ -11,6 +11,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
+	"molly/internal/front/verification"
 	"molly/verify"
 	"molly/verify/coverage"
 	"molly/viz/sample"
@@ -68,7 +69,8 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 	shown, cancel := process.Late(c.Context())
 	defer cancel()
 	f.page.coverage, f.page.cachedOnly = r, limit != nil
-	if err := cmp.Or(err, f.page.write(shown, e, f.options, r.Verdict, &sample.Log{Limit: f.page.limit})); err != nil {
+	result := verification.Result{Search: text.Search{Verdict: r.Verdict, Choice: e.Choice}, Question: e.Question}
+	if err := cmp.Or(err, f.page.write(shown, e, f.options, result, &sample.Log{Limit: f.page.limit})); err != nil {
 		return err
 	}
 	switch {

@@ -19,6 +19,7 @@ import (
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
+	"molly/internal/front/verification"
 	"molly/verify"
 	"molly/verify/coverage"
 	pages "molly/viz/report"
@@ -76,11 +77,13 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	}
 	f.warnUnused(c, e)
 	log := &sample.Log{Strategy: f.options.Strategy, Limit: f.limit}
+	var result verification.Result
 	v, searchErr := log.Search(ctx, f.options, func(ctx context.Context, o verify.Options) (*verify.Verdict, error) {
 		// A solver that could not minimize one counterexample would not list them all.
 		o.All = e.Choice == nil || e.Choice.Verdict.Complete
 		f.options.All = o.All
-		return e.search(ctx, o)
+		result = e.verify(ctx, o)
+		return result.Verdict, result.Err
 	})
 	if v == nil {
 		return e.failed(searchErr)
@@ -94,9 +97,13 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	e.warn(v.Warnings)
 	f.against.noteUnused(e, v)
 	page.cachedOnly = process.IsBound(searchErr)
+	result.Verdict = v
+	if searchErr == nil {
+		result.Further = e.searchFurther(ctx, result)
+	}
 	shown, cancel := process.Late(ctx)
 	defer cancel()
-	if err := page.write(shown, e, f.options, v, log); err != nil {
+	if err := page.write(shown, e, f.options, result, log); err != nil {
 		if cause := context.Cause(ctx); cause != nil {
 			return cause
 		}
@@ -104,7 +111,7 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	}
 	e.Show(e.warnings)
 	written := text.Written{
-		Folder: f.dir, File: "index.html", Result: page.written, Choice: e.Choice, Subject: e.Subject(),
+		Folder: f.dir, File: "index.html", Result: page.written, Choice: e.Choice, Stated: page.stated,
 	}
 	if f.prototype {
 		written.File = "runs.json"
@@ -115,7 +122,7 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	if searchErr != nil {
 		written.Early = v.Reason
 	}
-	if err := text.Report(&e.Out, e.Program.Name(), v, written); err != nil {
+	if err := text.Report(&e.Out, written); err != nil {
 		return err
 	}
 	refutedPastLimit := len(v.Findings) > 0 && decide.TooLarge(searchErr)
@@ -134,6 +141,7 @@ type pageFlag struct {
 	prototype  bool
 	cachedOnly bool // a resource limit ended the search, so use only cached evaluations
 	written    sample.Result
+	stated     text.Stated
 	coverage   *coverage.Result // shown on the page, if set
 	tolerance  *molly.Tolerance // likewise
 	against    *molly.Program   // a fixed spec to compare counterexamples with
@@ -178,28 +186,30 @@ func (f *pageFlag) search(searching, ctx context.Context, e *session, o verify.O
 	}
 	log := f.watch(&o)
 	o.Earliest = true
-	v, err := e.search(searching, o)
+	r := e.verify(searching, o)
 	switch {
-	case v == nil:
-		return e.failed(err)
+	case r.Verdict == nil:
+		return e.failed(r.Err)
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	}
-	return f.write(ctx, e, o, v, log)
+	return f.write(ctx, e, o, r, log)
 }
 
 // write writes the report of a search.
-func (f *pageFlag) write(ctx context.Context, e *session, o verify.Options, v *verify.Verdict, log *sample.Log) (err error) {
+func (f *pageFlag) write(ctx context.Context, e *session, o verify.Options, r verification.Result, log *sample.Log) (err error) {
 	if f.dir == "" {
 		return nil
 	}
 	p := terminal.NewProgress(e.Stderr, 0)
 	defer p.End()
 	defer e.Backstop.Unfinished(nil)
-	f.written, err = e.Report(ctx, f.dir, v, molly.ReportOptions{
+	f.stated = f.state(ctx, e, r)
+	f.written, err = e.Report(ctx, f.dir, r.Verdict, molly.ReportOptions{
 		Limit: f.limit, Prototype: f.prototype, Log: log, Search: o, Warnings: e.warnings, KnownOnly: f.cachedOnly,
 		Progress: func(number, of int) { p.Say(fmt.Sprintf("writing execution %d of %d", number, of)) },
-		Large:    e.warnLarge, Begun: e.Backstop.Unfinished, Coverage: f.coverage, Tolerance: f.tolerance, Against: f.against,
+		Large:    e.warnLarge, Begun: e.Backstop.Unfinished, Stated: &f.stated,
+		Coverage: f.coverage, Tolerance: f.tolerance, Against: f.against,
 	})
 	switch {
 	case isError[*atomicfile.Refused](err):
@@ -208,6 +218,19 @@ func (f *pageFlag) write(ctx context.Context, e *session, o verify.Options, v *v
 		return e.failed(err)
 	}
 	return err
+}
+
+// state returns what verify prints about a result.
+func (f *pageFlag) state(ctx context.Context, e *session, r verification.Result) text.Stated {
+	if e.Choice != nil && r.Choice == nil { // r lists the counterexamples under bounds that Molly chose
+		r = verification.Run(ctx, e.Question, e.warnings, verification.Default())
+	}
+	var why text.Explained
+	if !f.cachedOnly {
+		why, _ = e.Summarized(ctx, r.Verdict) // the page reports an error when it explains the same run
+		r.Lengthen(ctx, &why)
+	}
+	return text.State(e.Subject(), r.Search, why)
 }
 
 // warnLarge warns that a report will be large.

@@ -226,7 +226,8 @@ func TestReportFolds(t *testing.T) {
 		v.picture("folded " + tab)
 		few := v.Text(`document.querySelectorAll("#above .part").length`)
 		v.Expect(`document.querySelectorAll("#above .part").length < 50`, "true")
-		v.Expect(`/show all \d+ boxes/.test(document.getElementById("whole").textContent)`, "true")
+		v.Expect(`(([, how, boxes]) => how === (boxes > 800 ? "up to 800 of" : "all"))(
+			/^show (.*) (\d+) boxes$/.exec(document.getElementById("whole").textContent))`, "true")
 		v.Do(chromedp.Evaluate[chromedp.Void](`document.getElementById("whole").click()`))
 		v.Wait(`document.querySelectorAll("#above .part").length > ` + few)
 		v.drawn(tab)

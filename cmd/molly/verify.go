@@ -128,6 +128,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := r.settle(ctx); err != nil {
 		return err
 	}
+	if f.page.dir != "" {
+		r.further(ctx) // the page states its result
+	}
 	f.page.cachedOnly = process.IsBound(r.outcome.Err)
 	shown, cancel := process.Late(ctx)
 	defer cancel()
@@ -225,7 +228,7 @@ func (f *verifyFlags) writeFiles(ctx context.Context, r *report, log *sample.Log
 		}
 		e.warnNotWritten("nothing-drawn", "--draw", context.Cause(ctx)) // the verdict is still printed
 	}
-	if err := f.page.write(ctx, e, r.options, r.verdict, log); err != nil {
+	if err := f.page.write(ctx, e, r.options, r.outcome, log); err != nil {
 		if ctx.Err() == nil {
 			return err
 		}

@@ -76,13 +76,19 @@ func (f *Further) withoutPass() string {
 // LookedFurther prints the note that follows a certified verdict.
 func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	p := &printer{Style: style, w: w}
+	p.note(f.notes(style, s)...)
+	return p.err
+}
+
+// notes states the result of the search.
+func (f *Further) notes(style Style, s Subject) []summary.Statement {
 	beyond := f.Place()
 	notes := []summary.Statement{{Command: f.Command(s)}}
 	switch note := &notes[0]; {
 	case f.Err != nil:
 		note.Text = fmt.Sprintf("a search %s fails: %v", beyond, f.Err)
 	case note.Command != "":
-		note.Text = fmt.Sprintf("%s exists %s:", p.Paint(Bad, "a counterexample"), beyond)
+		note.Text = fmt.Sprintf("%s exists %s:", style.Paint(Bad, "a counterexample"), beyond)
 		if f.Grown != nil {
 			notes = append(notes,
 				summary.Statement{Text: "This matters only if that role can have more nodes; a single coordinator or store cannot."},
@@ -93,8 +99,7 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	default:
 		note.Text = "a short search could not decide longer runs; without eot and eff, verify searches longer"
 	}
-	p.note(notes...)
-	return p.err
+	return notes
 }
 
 // longer describes a violation that disappears in a longer run.

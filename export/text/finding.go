@@ -94,11 +94,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())
 	}
-	if why.Summary != nil && story.Of(why.Summary) != nil && story.Of(why.Summary).Stuck != nil {
-		why.mayClear = false // a longer run has not cleared it
-	}
-	run, last := cmp.Or(why.Run, f.Run), lastViolation(f)
-	section("Note", separation(run, last)+merge(s, run, last)+outlook(s, f, why))
+	section("Note", caveats(s, f, why))
 	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {
 		diagram, without := view.Terminal(why.Run, why.Reason)
 		if without != "" {
@@ -113,6 +109,22 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		explain = "(the commands explain and draw take the same arguments)"
 	}
 	section("To reproduce", s.Command("run", f.Scenario)+"\n"+explain+"\n")
+}
+
+// of adds what the search knows about longer runs of its counterexample.
+func (why Explained) of(r Search) Explained {
+	why.mayClear, why.loops = r.Choice == nil, r.Choice != nil && r.Choice.Loops
+	return why
+}
+
+// caveats returns the notes on what a counterexample depends on, or "".
+func caveats(s Subject, f verify.Finding, why Explained) string {
+	f.Violated = explainedFirst(s, f.Violated, why.Summary)
+	if why.Summary != nil && story.Of(why.Summary) != nil && story.Of(why.Summary).Stuck != nil {
+		why.mayClear = false // a longer run has not cleared it
+	}
+	run, last := cmp.Or(why.Run, f.Run), lastViolation(f)
+	return separation(run, last) + merge(s, run, last) + outlook(s, f, why)
 }
 
 // explainedFirst orders violations to match their summary, which may be nil or the caller's own.

@@ -21,19 +21,25 @@ func listedInvariants(s Subject, r Search) []verify.PropertyVerdict {
 
 func isClaim(q verify.PropertyVerdict) bool { return q.Kind == datalog.SometimesProperty }
 
-// violatedInvariants prints the verdict on each invariant below a counterexample. To save room, the
+// invariantRows returns the verdict on each invariant beside a counterexample. To save room, the
 // invariants that hold share a row, and so do the undecided ones.
-func (p *printer) violatedInvariants(s Subject, r Search) {
-	var rows []verify.PropertyVerdict
-	width := 0
+func invariantRows(s Subject, r Search) (rows []verify.PropertyVerdict) {
 	for _, q := range listedInvariants(s, r) {
-		width = max(width, len(summary.LabelOf(q.Status)))
 		i := slices.IndexFunc(rows, func(row verify.PropertyVerdict) bool { return row.Status == q.Status })
 		if i >= 0 && (q.Status == verify.StatusHolds || q.Status == verify.StatusUndecided) {
 			rows[i].Name += "; " + q.Name
 		} else {
 			rows = append(rows, q)
 		}
+	}
+	return rows
+}
+
+// violatedInvariants prints those rows.
+func (p *printer) violatedInvariants(s Subject, r Search) {
+	rows, width := invariantRows(s, r), 0
+	for _, q := range rows {
+		width = max(width, len(summary.LabelOf(q.Status)))
 	}
 	if rows != nil {
 		p.section("Invariants")

@@ -7,7 +7,6 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/render/summary"
-	"molly/verify"
 	"molly/viz/sample"
 )
 
@@ -18,23 +17,14 @@ type Written struct {
 	Cut    string         // why the report is incomplete, or ""
 	Early  string         // why the search ended early, or ""
 	Choice *decide.Answer // nil unless Molly chose the bounds
-	// Subject is the verified program. Without it, a pass under given bounds has only a short verdict.
-	Subject Subject
+	Stated Stated
 }
 
 // Report prints a summary of a report.
-func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
+func Report(w io.Writer, r Written) error {
 	p := &printer{w: w}
-	subject := summary.Subject{Name: program, Program: r.Subject.Program, Outcomes: r.Subject.Outcomes}
-	if a := r.Choice; a != nil {
-		subject.Program, subject.Outcomes = a.Asked.Program, a.Asked.Outcomes
-	}
-	if v.Kind == verify.Counterexample || subject.Program == nil {
-		p.printf("%s\n", v.Describe(program))
-	} else {
-		p.printf("%s\n", summary.OfVerdict(subject, v, r.Choice, nil).FirstLine())
-	}
-	if r.Choice != nil && v.Kind != verify.Counterexample {
+	p.printf("%s\n", r.Stated.FirstLine)
+	if r.Choice != nil && r.Stated.Summary != nil {
 		if shallow := summary.Shallow(r.Choice); shallow != "" {
 			p.printf("  %s\n", shallow)
 		}

@@ -36,16 +36,11 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 		p.counterexample(s, r, why)
 		return p.err
 	}
-	sum := summary.OfVerdict(s.summarized(), r.Verdict, r.Choice, r.Err)
+	sum := summaryOf(s, r)
 	if r.Choice == nil {
 		sum.Add(summary.DetailsRow, "%s", effort(r))
 	} else {
 		sum.Add(summary.DetailsRow, "The search took %.3f s.", r.Elapsed.Seconds())
-	}
-	if r.Further.Proves() && r.Grade().Passes() {
-		sum.ProveLongerRuns(r.Further.theorem())
-	} else if r.Further.Proves() {
-		sum.Add(summary.NoteRow, "%s", r.Further.withoutPass())
 	}
 	p.firstLine(s, sum)
 	if split, ok := w.(*summary.Split); ok {
@@ -61,9 +56,9 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 
 // counterexample prints a violation and whether it is minimal.
 func (p *printer) counterexample(s Subject, r Search, why Explained) {
-	p.printf("%s: %s can violate its invariant", p.Paint(Bad, "counterexample"), s.Name())
+	p.printf("%s: %s", p.Paint(Bad, "counterexample"), refuted(s, r))
 	if r.Choice == nil {
-		p.printf(" under %v\n  that is, %s", s.shown(r.Spec), spelledOut(r.Spec))
+		p.printf("\n  that is, %s", spelledOut(r.Spec))
 	}
 	p.printf("\n")
 	var table strings.Builder
@@ -76,8 +71,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	if split, ok := p.w.(*summary.Split); ok {
 		split.EndHeadline()
 	}
-	why.mayClear, why.loops = r.Choice == nil, r.Choice != nil && r.Choice.Loops
-	p.finding(s, r.Findings[0], why, room)
+	p.finding(s, r.Findings[0], why.of(r), room)
 	p.printf("%s\n", table.String())
 	p.wrapf("", "%s%s", minimality(s, r), permanence(r.Choice))
 	stopped := errors.Is(r.Err, context.Canceled) || errors.Is(r.Err, context.DeadlineExceeded)

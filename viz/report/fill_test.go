@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/export/text"
 	"molly/failure"
 	"molly/verify"
 	"molly/viz/sample"
@@ -43,6 +44,7 @@ func searched(t *testing.T, strategy verify.Strategy, limit int) (Search, []samp
 	}
 	return Search{
 		Source: sample.Source{Name: "logs", Run: w.Judge, Space: w.Space}, Program: p, Verdict: v,
+		Stated:   text.State(text.Subject{Files: []string{"logs"}, Program: p.Datalog(), Spec: o.Spec}, text.Search{Verdict: v}, text.Explained{}),
 		Warnings: dedalus.Diagnostics{{Severity: dedalus.Warning, Message: "a warning"}},
 		Command:  "search", Replay: func(sc failure.Scenario) string { return "run " + sc.String() },
 	}, log.Runs(v)

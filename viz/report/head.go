@@ -11,9 +11,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/front/render/summary"
 	"molly/internal/spec/roles"
 	"molly/verify"
 	"molly/viz/sample"
@@ -21,8 +19,8 @@ import (
 
 // head returns the parts of a report other than the executions.
 func (f *filler) head(written sample.Result) Report {
-	v, program := f.Verdict, f.Program.Datalog()
-	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: v.Describe(f.Name), Without: written.Without, Invariant: f.invariant()}
+	v := f.Verdict
+	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: f.Stated.FirstLine, Without: written.Without, Invariant: f.invariant()}
 	if !v.Complete {
 		p.Incomplete = append(p.Incomplete, "The search is incomplete: "+v.Reason+".")
 	}
@@ -34,14 +32,7 @@ func (f *filler) head(written sample.Result) Report {
 		p.Incomplete = append(p.Incomplete,
 			fmt.Sprintf("The report is incomplete after %s: %s.", numeral.Count(written.Shown, "execution"), reason))
 	}
-	if v.Kind != verify.Counterexample {
-		subject := summary.Subject{
-			Name: f.Name, Program: program, Outcomes: f.Outcomes, Run: f.runCommand,
-			Prove: f.Establish,
-		}
-		p.summary = summary.OfVerdict(subject, v, f.Choice, nil)
-		p.Verdict = p.summary.FirstLine()
-	}
+	p.run, p.summary = f.Stated.Run, f.Stated.Summary
 	for _, w := range f.Warnings {
 		text := "Warning: " + w.Message
 		if w.Pos.IsValid() {
@@ -65,14 +56,6 @@ func (f *filler) stated() *verify.Verdict {
 		return f.Choice.Largest()
 	}
 	return f.Verdict
-}
-
-// runCommand returns the command for a run, or "" if that does not have the bounds of the executions.
-func (f *filler) runCommand(spec failure.Spec, faults failure.Scenario) string {
-	if f.Replay == nil || spec != f.Verdict.Spec {
-		return ""
-	}
-	return f.Replay(faults)
 }
 
 // facts describes the search.

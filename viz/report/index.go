@@ -22,6 +22,7 @@ type pageData struct {
 	Executions []entry
 	Programs   []program
 	Covered    *coverageData
+	Run        []summary.Row
 	Summary    *summary.Summary
 	Tolerated  *toleranceData
 }
@@ -45,7 +46,7 @@ func index(r Report, list []entry) ([]byte, error) {
 		return nil, err
 	}
 	d := pageData{Report: r, Mark: template.HTML(mark), Executions: list, Covered: newCoverage(r.Coverage)}
-	d.Summary = r.summary
+	d.Run, d.Summary = r.run, r.summary
 	d.Tolerated = newTolerance(r.Tolerance)
 	for _, f := range r.Files {
 		d.Programs = append(d.Programs, program{f.Name, pieces(f)})

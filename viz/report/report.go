@@ -44,6 +44,7 @@ type Report struct {
 	// Tolerance, if set, adds a section with the tolerance table.
 	Tolerance *Tolerance
 
+	run     []summary.Row    // see [text.Stated]
 	summary *summary.Summary // of a result without a counterexample, or nil
 }
 

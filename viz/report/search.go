@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"molly/dedalus"
+	"molly/export/text"
 	"molly/failure"
 	"molly/internal/decide"
-	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/coverage"
 	"molly/viz/sample"
@@ -25,6 +25,8 @@ type Search struct {
 	Seed     uint64 // of a random search
 	Verdict  *verify.Verdict
 	Choice   *decide.Answer // nil unless Molly chose the bounds
+	// Stated is the result as verify prints it. Verdict may have further counterexamples.
+	Stated   text.Stated
 	Warnings dedalus.Diagnostics
 	// Coverage, if set, adds a section with the annotated rules.
 	Coverage *coverage.Result
@@ -37,8 +39,6 @@ type Search struct {
 	// runs one scenario.
 	Command string
 	Replay  func(failure.Scenario) string
-	// Establish, if set, returns the command line that establishes a claim.
-	Establish func(*claim.Claim) string
 }
 
 // filler converts a search to the content of a page.
