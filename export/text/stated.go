@@ -80,7 +80,7 @@ func counterexampleRows(s Subject, r Search, why Explained) (rows []summary.Row)
 		add("Invariant", summary.DefaultApplies)
 	}
 	f := r.Findings[0]
-	add("Run", faultsOf(f.Scenario))
+	add(summary.FaultsRow, faultsOf(f.Scenario))
 	add(summary.NoteRow, caveats(s, f, why.of(r)), minimality(s, r)+permanence(r.Choice))
 	var invariants []string
 	for _, q := range invariantRows(s, r) {
