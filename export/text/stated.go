@@ -65,8 +65,8 @@ func counterexampleRows(s Subject, r Search, why Explained) (rows []summary.Row)
 	add := func(topic summary.Topic, texts ...string) {
 		row := summary.Row{Topic: topic}
 		for _, text := range texts {
-			if text = strings.TrimSpace(text); text != "" {
-				row.Statements = append(row.Statements, summary.Statement{Text: text})
+			if text != "" {
+				row.Statements = append(row.Statements, summary.Statement{Text: strings.TrimSpace(text)})
 			}
 		}
 		if row.Statements != nil {
