@@ -122,7 +122,7 @@ type lister func(*datalog.Program, dedalus.Setting) (*datalog.Program, error)
 
 func allInputs(ctx context.Context) lister {
 	return func(p *datalog.Program, s dedalus.Setting) (*datalog.Program, error) {
-		return p.WithChoicesContext(ctx, s.Nodes, s.Spec)
+		return p.WithChoices(ctx, s.Nodes, s.Spec)
 	}
 }
 
@@ -158,8 +158,8 @@ func (p *Program) unboundQuestion(o Options) (*Question, error) {
 }
 
 // Under returns a Question like q with a different failure model. It shares no caches with q.
-func (q *Question) Under(s Spec) (*Question, error) {
-	return q.under(s, allInputs(context.Background()))
+func (q *Question) Under(ctx context.Context, s Spec) (*Question, error) {
+	return q.under(s, allInputs(ctx))
 }
 
 // UnderForRun is like [Question.Under] for a caller that only runs some faults. Like
@@ -272,7 +272,7 @@ func (q *Question) search(ctx context.Context) (_ *verify.World, err error) {
 	switch {
 	case q.searched != nil:
 	case q.Datalog().Unlisted():
-		q.searched, err = verify.NewSearchWorldContext(ctx, q.Datalog(), q.options())
+		q.searched, err = verify.NewSearchWorld(ctx, q.Datalog(), q.options())
 	default:
 		q.searched, err = decide.SearchWorld(ctx, q.allRuns())
 	}
@@ -292,44 +292,11 @@ func (q *Question) show(ctx context.Context) (_ *verify.World, err error) {
 	switch {
 	case q.shown != nil:
 	case q.Datalog().Unlisted():
-		q.shown, err = verify.NewWorldContext(ctx, q.Datalog(), q.options())
+		q.shown, err = verify.NewWorld(ctx, q.Datalog(), q.options())
 	default:
 		q.shown, err = decide.ShownWorld(ctx, q.allRuns())
 	}
 	return q.shown, err
-}
-
-// showAll returns the evaluator for all complete runs.
-func (q *Question) showAll(ctx context.Context) (*verify.World, error) {
-	if q.Datalog().Unlisted() {
-		return decide.ShownWorld(ctx, q.allRuns())
-	}
-	return q.show(ctx)
-}
-
-// Space returns the symbolic evaluation of all executions, or nil if it exceeds MaxFacts. It fails
-// only with the context's error.
-func (q *Question) Space(ctx context.Context) (*eval.Space, error) {
-	if _, err := decide.Listed(ctx, q.allRuns()); err != nil {
-		return nil, context.Cause(ctx)
-	}
-	w, err := q.showAll(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return w.Space(ctx)
-}
-
-// SpaceAtEOT returns the symbolic evaluation like Space, but reuses that of an earlier search, which
-// derives the relations that only the invariant reads just at EOT. Use it only for tuples at EOT.
-func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
-	if known := q.KnownSpace(); known != nil {
-		return known, nil
-	}
-	if q.searched != nil && !q.Datalog().Unlisted() {
-		return q.searched.Space(ctx)
-	}
-	return q.Space(ctx)
 }
 
 // cheapSpace returns the symbolic evaluation of all executions, or nil if it looks expensive.

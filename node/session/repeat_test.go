@@ -34,13 +34,13 @@ func TestRepeatedStepIsCompared(t *testing.T) {
 	}
 	ways := map[string]func(x *session.Session, first *session.State) error{
 		"do": func(x *session.Session, first *session.State) error {
-			if err := x.Back(); err != nil {
+			if err := x.Travel(first.Parent); err != nil {
 				return err
 			}
 			_, err := x.Do(first.Action)
 			return err
 		},
-		"travel": func(x *session.Session, first *session.State) error { return errors.Join(x.Back(), x.Travel(first)) },
+		"travel": func(x *session.Session, first *session.State) error { return errors.Join(x.Travel(first.Parent), x.Travel(first)) },
 		"reload": func(x *session.Session, _ *session.State) error { return x.Reload() },
 		"until": func(x *session.Session, _ *session.State) error {
 			p, err := predicate.Parse("a.value == 7", x.System.Nodes)

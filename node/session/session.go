@@ -2,7 +2,6 @@ package session
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -178,14 +177,6 @@ func (x *Session) follow(path []*State) error {
 		}
 	}
 	return nil
-}
-
-// Back moves to the parent state.
-func (x *Session) Back() error {
-	if x.Current.Parent == nil {
-		return errors.New("already at the initial state")
-	}
-	return x.Travel(x.Current.Parent)
 }
 
 // Save returns the current path as a trace.
