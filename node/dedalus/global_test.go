@@ -8,7 +8,6 @@ import (
 	"molly"
 	"molly/explore/fuzz"
 	"molly/internal/dev/bundled"
-	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
 )
@@ -16,7 +15,7 @@ import (
 // The tuple that a violation names is explained, and the explanation agrees with the invariant checker.
 func TestViolationsAreExplained(t *testing.T) {
 	explained := map[dedalus.Kind]int{}
-	for i, proto := range volume.Sample(12, bundled.Bounded()) {
+	for i, proto := range bundled.Bounded() {
 		p, err := molly.Load(t.Context(), proto.Name)
 		if err != nil {
 			t.Fatal(err)
