@@ -47,6 +47,9 @@ func Check(u *unit.Unit) {
 			slices.Contains([]string{ast.PreName, ast.PostName, ast.NeverName, ast.SometimesName}, t.Name):
 			u.Fail(t.Span, transientCode, t.Name+" cannot be transient",
 				"derive a relation that holds while something is outstanding, and declare that transient")
+		case isBundledHistory(u, t.Name):
+			u.Fail(t.Span, transientCode, t.Name+" is a ghost relation of a bundled spec, and keeps its tuples forever",
+				"if you mean a relation of your own, rename it", u.Note(u.Declared[t.Name].Span, "declared here"))
 		case !u.Defined(t.Name) && !u.Broken:
 			u.UndefinedDeclaration(t.Named, transientCode)
 		case u.IsNode(datalog.String(t.Name)) && u.Defined(ast.PreName):
@@ -57,6 +60,13 @@ func Check(u *unit.Unit) {
 			u.Fail(e.Span, transientCode, fmt.Sprintf("within takes a number or constant from 0 to %d", datalog.MaxWithin), "")
 		}
 	}
+}
+
+// isBundledHistory reports whether a bundled spec has a ghost relation that loses no tuple. An extension that expects
+// those to disappear has taken the name for its own.
+func isBundledHistory(u *unit.Unit, name string) bool {
+	d := u.Declared[name]
+	return u.Ghost(name) && u.Bundled[d.Pos.File] && d.Key == nil && !d.Deleted
 }
 
 func uniquePropertyName(u *unit.Unit, t ast.Transient) {
