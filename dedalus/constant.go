@@ -21,6 +21,7 @@ type Constant struct {
 	Value datalog.Value
 	// Given means that [Loader.Constants] overrides the value.
 	Given bool
+	Use   ConstantUse
 }
 
 // Constants returns the named constants in source order. The clauses already contain their values.
@@ -96,6 +97,7 @@ func (ld *loading) constants() bool {
 			}
 		}
 		ld.noteCompared(c, byName)
+		ld.noteUses(c, byName)
 		c.EachVariable(substitute)
 		ld.constantTime(c.When, byName, fail)
 		c.Atoms(func(a *ast.Atom, _ bool) { ld.constantTime(a.When, byName, fail) })

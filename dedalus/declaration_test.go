@@ -75,7 +75,7 @@ p(Leader, K)@1; p(N, X)@next :- p(N, X), X < K;`})
 		}
 	}
 	p := mustLoad(t, dedalus.Loader{Constants: map[string]string{"K": "9"}}, dir+"/a.ded")
-	if ks := p.Constants(); len(ks) != 3 || ks[0] != (dedalus.Constant{"K", datalog.Int(9), true}) || ks[1].Given {
+	if ks := p.Constants(); len(ks) != 3 || ks[0] != (dedalus.Constant{"K", datalog.Int(9), true, ks[0].Use}) || ks[1].Given {
 		t.Errorf("%v", ks)
 	}
 }

@@ -257,7 +257,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		}
 	}
 	for _, k := range ld.Consts {
-		p.constants = append(p.constants, Constant{k.Name, k.Value, k.Given})
+		p.constants = append(p.constants, Constant{k.Name, k.Value, k.Given, ld.uses[k.Name]})
 	}
 	for i := range p.sources {
 		p.sources[i].confined = ld.confinedConstants(p.sources[i].Name)

@@ -56,6 +56,7 @@ type loading struct {
 	includers []includer          // the chain of files whose include clauses are being read
 	included  []includedDirective // the directives of included files
 
+	uses     map[string]ConstantUse        // by constant
 	compared map[datalog.Position][]string // see [datalog.Program.ComparedConstants]
 
 	reloaded []Source // if set, these sources are read instead of files
