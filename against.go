@@ -6,6 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/base/meter"
+	"molly/internal/explain/waits"
+
 	"molly/export/text"
 	"molly/failure"
 	"molly/internal/decide"
@@ -24,7 +27,7 @@ type Against = text.Against
 // is only due to that bound.
 // It fails like Run, or with view.ErrNothingViolated.
 func (q *Question) Against(ctx context.Context, sc Scenario, fix *Program) (*Against, error) {
-	result, _, err := q.against(ctx, sc, fix)
+	result, _, err := q.against(ctx, sc, fix, waits.DefaultWork)
 	return result, err
 }
 
@@ -34,17 +37,17 @@ func (q *Question) ExplainAgainst(ctx context.Context, why *text.Explained, fix 
 	if why.Run == nil {
 		return nil
 	}
-	result, fixed, err := q.against(ctx, why.Run.Scenario, fix)
+	result, fixed, err := q.against(ctx, why.Run.Scenario, fix, waits.DefaultWork)
 	why.Against = result
-	if fixed != nil && why.Summary != nil {
-		told := story.Of(why.Summary)
+	if fixed != nil && why.Cause != nil {
+		told := why.Cause.Story
 		told.Decision = told.Decide(ctx, fixed.Run)
 	}
 	return err
 }
 
 // against also returns the run of the fixed program, if that has a deciding step.
-func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Against, *Execution, error) {
+func (q *Question) against(ctx context.Context, sc Scenario, fix *Program, rerunWork meter.Work) (*Against, *Execution, error) {
 	x, err := q.Run(ctx, sc)
 	if err != nil {
 		return nil, nil, err
@@ -73,7 +76,7 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 		result.Violated = focus.First(fixed.Run.Program(), fixed.Violated).Describe(fixed.Run.Program())
 		return result, nil, nil
 	}
-	told, err := story.Tell(ctx, x.Run, focus.First(x.Run.Program(), x.Violated).Goal().Fact)
+	told, err := story.Tell(ctx, x.Run, focus.First(x.Run.Program(), x.Violated).Goal().Fact, rerunWork)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -6,6 +6,9 @@ import (
 	"errors"
 	"fmt"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
+
 	"molly/dedalus/rewrite"
 	"molly/eval"
 	"molly/export/asp"
@@ -145,11 +148,11 @@ func (q *Question) ExplainKnown(ctx context.Context, sc Scenario, goals ...prove
 
 func (q *Question) explain(ctx context.Context, x *Execution, space *eval.Space, goals []provenance.Goal) (*Explanation, error) {
 	if len(goals) > 0 {
-		return provenance.Explain(ctx, x.Run, space, goals...)
+		return cause.WithoutCause(provenance.Explain(ctx, x.Run, space, goals...))
 	}
-	graph, err := provenance.Violations(ctx, x.Run, space, focus.Goals(x.Run.Program(), x.Violated)...)
+	graph, err := cause.Explain(ctx, x.Run, space, focus.Goals(x.Run.Program(), x.Violated), waits.DefaultWork)
 	if err == nil {
-		q.label(ctx, graph.Summary)
+		q.label(ctx, graph.Cause)
 	}
 	return graph, err
 }

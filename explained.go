@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 
+	"molly/internal/explain/cause"
+
 	"molly/export/text"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/explain/focus"
-	"molly/internal/explain/story"
-	"molly/internal/explain/waits"
 	"molly/provenance"
 	"molly/verify"
 )
@@ -18,9 +18,9 @@ import (
 // tuple of each round counts, and takes up to a kilobyte.
 const maxExplainedTuples = 1_000_000
 
-// Summarized returns the run and the summary of a verdict's first counterexample, for
+// Summarized returns the run and the cause of a verdict's first counterexample, for
 // [text.Verdict]. Unlike [Question.Explained], it needs only concrete runs. When the context
-// ends, the error is its cause, and there may be a run without a summary. If the summary would
+// ends, the error is the context's, and there may be a run without a cause. If the cause would
 // take too much work or memory, why.Unexplained says so instead.
 func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explained, err error) {
 	if len(v.Findings) == 0 {
@@ -40,7 +40,7 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 		why.Unexplained = "the run has over a million tuples; molly explain finds the cause, with more memory"
 		return why, nil
 	}
-	// The summary keeps this context for its outline, so only the limit or the parent may end it.
+	// The cause keeps this context for its outline, so only the limit or the parent may end it.
 	limited, _ := meter.WithLimit(ctx, decide.CauseWork(q.searchEffort()))
 	// Relations that only the invariant reads are derived before EOT only by q.Run, so prefer its
 	// result. It can fail on a size limit that the search stayed within.
@@ -48,11 +48,13 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if complete, err := q.Run(limited, f.Scenario); err == nil {
 		run = complete.Run
 	}
-	why.Summary, err = provenance.Summarize(q.limitingWaits(limited), run, focus.Goals(run.Program(), f.Violated)...)
+	if goals := focus.Goals(run.Program(), f.Violated); len(goals) > 0 {
+		why.Cause, err = cause.Find(limited, run, goals[0].Fact, q.rerunWork())
+	}
 	if errors.Is(err, meter.ErrExhausted) && ctx.Err() == nil {
 		why.Unexplained, err = "the effort was used up before the cause was found; run molly explain", nil
 	}
-	q.label(ctx, why.Summary)
+	q.label(ctx, why.Cause)
 	return why, err
 }
 
@@ -64,16 +66,14 @@ func (q *Question) searchEffort() int {
 	return q.effort
 }
 
-// limitingWaits gives the tests of a stuck run their share of the search's effort.
-func (q *Question) limitingWaits(ctx context.Context) context.Context {
-	return waits.WithWork(ctx, decide.WaitsWork(q.searchEffort()))
-}
+// rerunWork returns the share of the search's effort for the tests of a stuck run.
+func (q *Question) rerunWork() meter.Work { return decide.WaitsWork(q.searchEffort()) }
 
-// label gives the outline of a summary, which may be nil, the labels that the spec stores.
-func (q *Question) label(ctx context.Context, summary *provenance.Summary) {
-	if summary != nil {
+// label gives the outline of a cause, which may be nil, the labels that the spec stores.
+func (q *Question) label(ctx context.Context, c *cause.Cause) {
+	if c != nil {
 		stored, _ := q.StoredLabels(ctx) // the figures report the warnings
-		story.Of(summary).StoredLabels = stored.Labels
+		c.Story.StoredLabels = stored.Labels
 	}
 }
 
@@ -83,7 +83,7 @@ func (q *Question) label(ctx context.Context, summary *provenance.Summary) {
 // If the context ends, the error is its cause, and the result may have a run but no Reason. An
 // incomplete search is explained from cached evaluations only.
 func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explained, err error) {
-	if why, err = q.Summarized(ctx, v); err != nil || why.Summary == nil {
+	if why, err = q.Summarized(ctx, v); err != nil || why.Cause == nil {
 		return why, err
 	}
 	f := v.Findings[0]
@@ -95,7 +95,7 @@ func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explaine
 	}
 	goals := focus.Goals(why.Run.Program(), f.Violated)
 	goals = goals[:min(len(goals), text.MostViolations)]
-	graph, err := provenance.Violations(q.limitingWaits(ctx), why.Run, space, goals...)
+	graph, err := provenance.Violations(ctx, why.Run, space, goals...)
 	if err == nil {
 		why.Reason = graph.Reason()
 	}

@@ -28,7 +28,7 @@ func TestCauseOfAHugeRunIsLeftToExplain(t *testing.T) {
 		t.Fatal(err)
 	}
 	why, err := q.Explained(t.Context(), v)
-	if err != nil || why.Run == nil || why.Summary != nil || !strings.Contains(why.Unexplained, "molly explain") {
+	if err != nil || why.Run == nil || why.Cause != nil || !strings.Contains(why.Unexplained, "molly explain") {
 		t.Errorf("got the note %q and the error %v, want a run without a summary", why.Unexplained, err)
 	}
 }

@@ -64,6 +64,7 @@ package molly
 
 import (
 	"molly/failure"
+	"molly/internal/explain/cause"
 	"molly/provenance"
 	"molly/verify"
 )
@@ -76,6 +77,6 @@ type (
 	Verdict     = verify.Verdict
 	Execution   = verify.Judged
 	Search      = verify.Options
-	Explanation = provenance.Graph
+	Explanation = cause.Explanation
 	TextOptions = provenance.TextOptions
 )

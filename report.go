@@ -60,7 +60,6 @@ type writer interface {
 // If the context ends, the page has the executions written so far, as the result records. Otherwise
 // it fails like Run.
 func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o ReportOptions) (sample.Result, error) {
-	ctx = q.limitingWaits(ctx)
 	if o.Limit == 0 {
 		o.Limit = DefaultReported
 	}
@@ -72,7 +71,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 			o.Begun(w.Abandon)
 		}
 	}
-	source := sample.Source{Name: q.Program.Name(), Run: q.Run, Space: q.cheapSpaceAtEOT}
+	source := sample.Source{Name: q.Program.Name(), Run: q.Run, Space: q.cheapSpaceAtEOT, RerunWork: q.rerunWork()}
 	if o.KnownOnly {
 		source.Space = func(context.Context) (*eval.Space, error) { return q.KnownSpace(), nil }
 	}
@@ -98,7 +97,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	var against func(failure.Scenario) (*Execution, string, error)
 	if o.Against != nil {
 		against = func(sc failure.Scenario) (*Execution, string, error) {
-			result, fixed, err := q.against(ctx, sc, o.Against)
+			result, fixed, err := q.against(ctx, sc, o.Against, q.rerunWork())
 			if err != nil {
 				return nil, "", err
 			}

@@ -40,7 +40,7 @@ type Circuit struct {
 	start  []uint32
 	lits   []Lit
 	fault  []failure.Fault // the fault of each variable, by variable number
-	varOf  []int32         // node → variable number, or -1
+	varOf  []int32         // node → variable number, or noVariable or freeVariable
 	byName map[failure.Fault]Lit
 	table  []uint32 // hash table of the AND nodes, keyed by their children; 0 is a free slot
 	ands   int
@@ -50,11 +50,17 @@ type Circuit struct {
 	relaxable map[Lit]Lit // maps an AND node to the child that a Relaxation ignores
 }
 
+// The entries of Circuit.varOf for nodes without a fault.
+const (
+	noVariable   = -1 // the constant, or an AND node
+	freeVariable = -2
+)
+
 // New returns a circuit that holds only the constant.
 func New() *Circuit {
 	return &Circuit{
 		start:  []uint32{0, 0},
-		varOf:  []int32{-1},
+		varOf:  []int32{noVariable},
 		byName: map[failure.Fault]Lit{},
 		table:  make([]uint32, 64),
 	}
@@ -84,6 +90,9 @@ func (c *Circuit) Prefix(n int) *Circuit {
 		if v := p.varOf[node]; v >= 0 {
 			p.byName[c.fault[v]] = Lit(node << 1)
 			p.fault = append(p.fault, c.fault[v])
+			continue
+		}
+		if p.varOf[node] == freeVariable {
 			continue
 		}
 		if 2*(p.ands+1) > len(p.table) {
@@ -122,6 +131,13 @@ func (c *Circuit) Var(f failure.Fault) Lit {
 	return l
 }
 
+// Free returns a new variable that is not a fault. A solver chooses its value, and no failure model
+// counts it. Reductions, BDDs and [Circuit.Format] do not support free variables.
+func (c *Circuit) Free() Lit { return c.node(freeVariable) }
+
+// IsFree reports whether l's node comes from [Circuit.Free].
+func (c *Circuit) IsFree(l Lit) bool { return c.varOf[l.Node()] == freeVariable }
+
 // node appends a node whose children have been appended to lits.
 func (c *Circuit) node(variable int32) Lit {
 	n := len(c.varOf)
@@ -130,10 +146,14 @@ func (c *Circuit) node(variable int32) Lit {
 	return Lit(n << 1)
 }
 
-// Fault returns the fault of l's node, if that node is a variable.
+// Fault returns the fault of l's node, if that node is a variable. It panics for a free variable, which
+// the caller would otherwise mistake for an AND node without children.
 func (c *Circuit) Fault(l Lit) (f failure.Fault, isVariable bool) {
 	v := c.varOf[l.Node()]
-	if v < 0 {
+	if v == freeVariable {
+		panic("circuit: a free variable has no fault")
+	}
+	if v == noVariable {
 		return failure.Fault{}, false
 	}
 	return c.fault[v], true
@@ -226,7 +246,7 @@ func (c *Circuit) intern(lits []Lit) Lit {
 		panic(fmt.Sprintf("circuit: more than %d nodes", 1<<31-1))
 	}
 	c.lits = append(room.For(c.lits, len(lits)), lits...)
-	l := c.node(-1)
+	l := c.node(noVariable)
 	c.table[i] = uint32(l.Node())
 	c.ands++
 	return l

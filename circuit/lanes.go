@@ -29,7 +29,7 @@ func NewLanes(scenarios []failure.Scenario) *Lanes {
 // Add puts an input into the scenarios that a bit mask selects. Its variable must not have been simulated.
 func (l *Lanes) Add(input failure.Fault, scenarios uint64) { l.faults[input] |= scenarios }
 
-// Simulate evaluates the nodes added to c since l was last simulated.
+// Simulate evaluates the nodes added to c since l was last simulated. Free variables are false.
 func (c *Circuit) Simulate(l *Lanes) {
 	n := len(l.value)
 	if n == c.Len() {
@@ -42,6 +42,10 @@ func (c *Circuit) Simulate(l *Lanes) {
 	for ; n < len(l.value); n++ {
 		if x := c.varOf[n]; x >= 0 {
 			l.value[n] = l.faults.of(c.fault[x])
+			continue
+		}
+		if c.varOf[n] == freeVariable {
+			l.value[n] = 0
 			continue
 		}
 		v := ^uint64(0)

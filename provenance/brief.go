@@ -13,7 +13,9 @@ import (
 // whether it is complete. It prunes in stages: subtrees without a fault, then all but the shortest
 // path to each fault, then the rules on those paths. Faults that still do not fit are only listed.
 // A graph without faults is cut by depth.
-func (g *Graph) Brief(lines int, o TextOptions) (text string, all bool) {
+//
+// If affected is not nil, it selects the goals on the causal chains of the faults, and the paths prefer those.
+func (g *Graph) Brief(lines int, o TextOptions, affected func(goal *Node) bool) (text string, all bool) {
 	fits := func(t string) bool { return strings.Count(t, "\n") <= lines }
 	if text = g.Text(o); fits(text) {
 		return text, true
@@ -22,7 +24,7 @@ func (g *Graph) Brief(lines int, o TextOptions) (text string, all bool) {
 	if len(faults) == 0 {
 		return g.shallow(lines, o), false
 	}
-	w := g.pathsToFaults()
+	w := g.pathsToFaults(affected)
 	if text = g.part(w.leads, nil).Text(o); fits(text) {
 		return text, false
 	}
@@ -83,13 +85,13 @@ type pathsToFaults struct {
 	order  []NodeID // the nodes in order of their distance from the roots
 }
 
-func (g *Graph) pathsToFaults() *pathsToFaults {
+func (g *Graph) pathsToFaults(affected func(*Node) bool) *pathsToFaults {
 	w := &pathsToFaults{graph: g, leads: make([]bool, len(g.Nodes)), parent: make([]NodeID, len(g.Nodes))}
 	above := make([][]NodeID, len(g.Nodes))
 	seen := make([]bool, len(g.Nodes))
 	// The nearest mention of a fault is often not where it made a difference, so goals outside the
 	// faults' causal chains are visited last.
-	decisive := g.decisive()
+	decisive := func(n *Node) bool { return affected == nil || !n.IsGoal() || affected(n) }
 	var postponed [][2]NodeID
 	visit := func(id, parent NodeID) {
 		if !seen[id] {
@@ -131,22 +133,6 @@ func (g *Graph) pathsToFaults() *pathsToFaults {
 		}
 	}
 	return w
-}
-
-// decisive returns a test for nodes that may lie on the causal chain of a fault.
-func (g *Graph) decisive() func(*Node) bool {
-	if g.Summary == nil {
-		return func(*Node) bool { return true }
-	}
-	var effects []Claim
-	for _, step := range g.Summary.Steps {
-		effects = append(effects, step.Effects...)
-	}
-	return func(n *Node) bool {
-		return !n.IsGoal() || slices.ContainsFunc(effects, func(c Claim) bool {
-			return c.Holds == (n.Kind == Holds) && covers(n.Fact, c.Fact)
-		})
-	}
 }
 
 // shortest marks the shortest path to each of the faults.

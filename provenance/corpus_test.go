@@ -10,6 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
+
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
@@ -27,7 +31,7 @@ var update = flag.Bool("update", false, "rewrite the expected output in testdata
 //
 //	brief:20 post("a") & post("b") | omit=a:b:1 | crash=a@2
 //
-// The views are listed in summaryView and graphView. A view that begins with "run-" is built
+// The views are listed in causeView and graphView. A view that begins with "run-" is built
 // without a space.
 func TestCorpus(t *testing.T) {
 	files, err := filepath.Glob("testdata/corpus/*.txtar")
@@ -91,10 +95,10 @@ func (s *subject) parse(query string) (run *eval.Run, goals []provenance.Goal, e
 	return run, goals, err
 }
 
-// view is a way to print an explanation, such as "outline:6:12:60".
+// view is a way to print an explanation, such as "brief:20:3".
 type view struct {
 	name    string
-	args    [3]int
+	args    [2]int
 	noSpace bool
 }
 
@@ -116,12 +120,12 @@ func (s *subject) answer(query string) (string, error) {
 	}
 	ctx, v := context.Background(), parseView(word)
 	switch v.name {
-	case "cause", "timeline", "outline", "hiding", "steps", "changes":
-		summary, err := provenance.Summarize(ctx, run, goals...)
+	case "cause", "timeline", "steps", "changes":
+		c, err := cause.Find(ctx, run, goals[0].Fact, waits.DefaultWork)
 		if err != nil {
 			return "", err
 		}
-		return summaryView(summary, v), nil
+		return causeView(c, v), nil
 	case "clocks":
 		return clocksView(run, goals), nil
 	}
@@ -132,11 +136,11 @@ func (s *subject) answer(query string) (string, error) {
 	if err := g.Check(); err != nil {
 		return "", err
 	}
-	return graphView(g, len(goals), v), nil
+	return graphView(g, v), nil
 }
 
 // graph builds the graph that a view prints.
-func (s *subject) graph(run *eval.Run, goals []provenance.Goal, v view) (g *provenance.Graph, err error) {
+func (s *subject) graph(run *eval.Run, goals []provenance.Goal, v view) (g *cause.Explanation, err error) {
 	var space *eval.Space
 	if !v.noSpace {
 		if s.space == nil {
@@ -146,39 +150,34 @@ func (s *subject) graph(run *eval.Run, goals []provenance.Goal, v view) (g *prov
 		}
 		space = s.space
 	}
-	if v.name == "because" || v.name == "violation" {
-		return provenance.Violations(context.Background(), run, space, goals...)
+	if v.name == "violation" {
+		return cause.Explain(context.Background(), run, space, goals, waits.DefaultWork)
 	}
-	return provenance.Explain(context.Background(), run, space, goals...)
+	return cause.WithoutCause(provenance.Explain(context.Background(), run, space, goals...))
 }
 
-func graphView(g *provenance.Graph, goals int, v view) string {
+func graphView(g *cause.Explanation, v view) string {
 	var b strings.Builder
 	switch v.name {
 	case "tree": // :depth
 		return g.Text(provenance.TextOptions{Depth: v.args[0], ASCII: v.args[0]%2 == 1})
 	case "brief", "violation": // :lines:depth
-		text, all := g.Reason().Brief(v.args[0], provenance.TextOptions{Depth: v.args[1]})
+		text, all := g.Reason().Brief(v.args[0], provenance.TextOptions{Depth: v.args[1]}, g.Cause.Affected())
 		fmt.Fprintf(&b, "%scomplete: %v\n", text, all)
-	case "because":
-		reason := g.Reason()
-		for i := range goals {
-			b.WriteString(reason.Because(reason.RootsOf(i, goals)))
-		}
 	case "lost": // :limit
 		for _, root := range g.Roots {
 			list, more, unnamed := g.LostSupports(root, v.args[0])
 			for _, l := range list {
 				fmt.Fprintln(&b, l)
 			}
-			fmt.Fprintf(&b, "more: %d %v; crashes read: %v\n", more, unnamed, g.SeenCrashes(root))
+			fmt.Fprintf(&b, "more: %d %v\n", more, unnamed)
 		}
 		reason := g.Reason()
 		fmt.Fprintf(&b, "in the reason: %v\n%s", reason.Named(), reason.BecauseLost(reason.Roots[0]))
 	case "nodes":
 		inReason := g.InReason()
 		for id := range g.Nodes {
-			fmt.Fprintln(&b, id, describeNode(g, &g.Nodes[id], slices.Contains(inReason, provenance.NodeID(id))))
+			fmt.Fprintln(&b, id, describeNode(g.Graph, &g.Nodes[id], slices.Contains(inReason, provenance.NodeID(id))))
 		}
 	default:
 		panic("unknown view " + v.name)
@@ -218,92 +217,69 @@ func describeNode(g *provenance.Graph, n *provenance.Node, inReason bool) fields
 	return f
 }
 
-func summaryView(s *provenance.Summary, v view) string {
+func causeView(c *cause.Cause, v view) string {
 	var b strings.Builder
 	switch v.name {
 	case "cause":
-		return s.Cause()
-	case "timeline": // :lines
-		return s.DescribeConflict() + "\n" + s.Timeline(v.args[0])
-	case "outline", "hiding": // :lines:tuples:width; hiding omits every second relation
-		options := provenance.OutlineOptions{Lines: v.args[0], Tuples: v.args[1], Width: v.args[2]}
-		if v.name == "hiding" {
-			options.Hide = func(r datalog.RelID) bool { return r%2 == 0 }
-			options.Tuple = func(f datalog.Fact, node string) string { return node + "." + s.Program.Relations[f.Relation].Name }
-		}
-		outline := s.Outline(options)
-		for i, m := range outline.Moments {
-			fmt.Fprintf(&b, "%d %s@%d <- %s\n", i, m.Node, m.Time, describeLinks(m.Links))
-			for _, c := range m.Clauses {
-				f := fields{c.Text}
-				f.add(len(c.Claims) > 0, "claims=%s", describeClaims(s.Program, c.Claims))
-				f.add(len(c.Effects) > 0, "effects=%s", describeClaims(s.Program, c.Effects))
-				f.add(len(c.Faults) > 0, "faults=%v", c.Faults)
-				f.add(c.Step == nil, "(premise)")
-				f.add(c.Redundant, "(redundant)")
-				fmt.Fprintf(&b, "  %v\n", f)
-			}
-		}
-		for _, links := range outline.Conflict {
-			fmt.Fprintf(&b, "conflict <- %s\n", describeLinks(links))
-		}
+		return c.Text()
+	case "timeline":
+		return c.DescribeConflict() + "\n" + c.Timeline()
 	case "steps":
-		fmt.Fprintf(&b, "conflict=%s rule=%d omitted=%d redundant=%v\n",
-			describeClaims(s.Program, s.Conflict), s.Invariant, s.Omitted, s.Redundant)
-		for i, step := range s.Steps {
-			fmt.Fprintln(&b, i, describeStep(s, step))
+		fmt.Fprintf(&b, "conflict=%s redundant=%v\n", describeClaims(c.Program, c.Conflict), c.Story.Redundant)
+		for i, row := range c.Rows {
+			fmt.Fprintln(&b, i, describeRow(c, row))
 		}
 	case "changes":
-		for _, c := range s.Changes() {
-			f := fields{fmt.Sprintf("%s@%d %s", c.Node, c.Time, s.Program.FormatFact(c.Tuple))}
-			f.add(c.Lost, "lost")
-			f.add(c.Missing, "missing")
-			f.add(c.Conflicting, "conflicting")
+		for _, change := range c.Changes() {
+			f := fields{fmt.Sprintf("%s@%d %s", change.Node, change.Time, c.Program.FormatFact(change.Tuple))}
+			f.add(change.Lost, "lost")
+			f.add(change.Missing, "missing")
+			f.add(change.Conflicting, "conflicting")
 			fmt.Fprintln(&b, f)
 		}
-		for _, m := range s.Messages() {
-			fmt.Fprintf(&b, "message %s->%s@%d %s\n", m.Node, m.Receiver(), m.Time, m.Kind)
+		for _, m := range c.Rows {
+			if m.Kind == story.Message {
+				fmt.Fprintf(&b, "message %s->%s@%d %s\n", m.Node, m.To, m.Time, m.Action)
+			}
 		}
 		b.WriteString("rules at lines")
-		for _, r := range s.Rules() {
+		for _, r := range c.Rules() {
 			fmt.Fprint(&b, " ", r.Pos.Line)
 		}
 	}
 	return b.String()
 }
 
-func describeStep(s *provenance.Summary, step provenance.Step) fields {
-	p := s.Program
-	f := fields{fmt.Sprintf("%s %s@%d", step.Kind, step.Node, step.Time)}
-	if step.Tuple.Args != nil {
-		f.add(true, "%s", p.FormatFact(step.Tuple))
+func describeRow(c *cause.Cause, row *cause.Row) fields {
+	p := c.Program
+	f := fields{fmt.Sprintf("%s %s@%d", row.Action, row.Node, row.Time)}
+	if row.Tuple.Args != nil {
+		f.add(true, "%s", p.FormatFact(row.Tuple))
 	}
-	f.add(true, "rank=%d", step.Rank)
-	f.add(s.Position(step).IsValid(), "line=%d", s.Position(step).Line)
-	f.add(step.KeptBy != provenance.NoRuleID, "kept=%d", step.KeptBy)
-	f.add(len(step.Premises) > 0, "premises=%v", step.Premises)
-	if step.ReplacedBy != nil {
-		f.add(true, "replaced-by=%s", p.FormatFact(*step.ReplacedBy))
+	f.add(true, "rank=%d", row.Rank)
+	f.add(c.Position(row).IsValid(), "line=%d", c.Position(row).Line)
+	if row.KeptBy != nil {
+		f.add(true, "kept=%d", row.KeptBy.ID)
 	}
-	if step.Replaces != nil {
-		f.add(true, "replaces=%s", p.FormatFact(*step.Replaces))
+	f.add(len(row.Premises) > 0, "premises=%v", row.Premises)
+	if row.ReplacedBy != nil {
+		f.add(true, "replaced-by=%s", p.FormatFact(*row.ReplacedBy))
 	}
-	f.add(step.State, "state")
-	f.add(step.View, "view")
-	f.add(step.Conflicting, "conflicting")
-	f.add(len(step.Faults) > 0, "faults=%v", step.Faults)
-	f.add(step.Input != failure.Fault{}, "input=%v", step.Input)
-	for _, erased := range step.Erased {
+	if old := row.Change().Old; old != nil {
+		f.add(true, "replaces=%s", p.FormatFact(*old))
+	}
+	f.add(row.Conflict, "conflicting")
+	f.add(len(row.Injected()) > 0, "faults=%v", row.Injected())
+	f.add(row.IsChosen(), "input=%v", row.Origin())
+	for _, erased := range row.Erased {
 		f.add(true, "erased=%s", p.FormatFact(erased))
 	}
-	f.add(len(step.Effects) > 0, "effects=%s", describeClaims(p, step.Effects))
-	f.add(len(step.Repeats) > 0, "repeats=%v", step.Repeats)
-	f.add(len(step.Causes) > 0, "<- %v", step.Causes)
+	f.add(len(c.Effects(row)) > 0, "effects=%s", describeClaims(p, c.Effects(row)))
 	return f
 }
 
 // describeClaims marks the absent tuples with "!".
-func describeClaims(p *datalog.Program, claims []provenance.Claim) string {
+func describeClaims(p *datalog.Program, claims []story.Claim) string {
 	var list []string
 	for _, c := range claims {
 		text := p.FormatFact(c.Fact)
@@ -313,17 +289,6 @@ func describeClaims(p *datalog.Program, claims []provenance.Claim) string {
 		list = append(list, text)
 	}
 	return fmt.Sprint(list)
-}
-
-func describeLinks(links []provenance.Link) string {
-	var list []string
-	for _, l := range links {
-		f := fields{fmt.Sprint(l.Moment), string(l.Kind)}
-		f.add(l.Indirect, "indirect")
-		f.add(l.Prevents, "prevents")
-		list = append(list, f.String())
-	}
-	return "[" + strings.Join(list, ", ") + "]"
 }
 
 // clocksView prints the LDFI formulas of the tuples that match the goals.

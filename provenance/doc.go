@@ -38,14 +38,8 @@
 // failing premise of each failed derivation (reason.go). The result still proves the roots and
 // mentions every fault of a minimal counterexample. [Graph.Brief] shortens it further.
 //
-// # Summaries
-//
-// [Summarize] lists the steps of a run up to its violation. Package internal/explain/story finds them in the
-// concrete run, for the figures too, and summary_steps.go adds their rules and premises.
-// [Summary.Cause] prints all of them and folds only repetition. [Summary.Outline] describes as many as
-// fit on a slide, and counts the other messages and state changes in a [Fold].
-//
-// The package neither parses programs nor draws diagrams.
+// The package neither parses programs nor draws diagrams. Package internal/explain/cause lists the steps
+// of a run up to its violation.
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package provenance

@@ -31,10 +31,10 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	summary, err := provenance.Summarize(ctx, run, goal)
+	graph, err := provenance.Explain(ctx, run, nil, goal)
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println(summary.DescribeConflict())
-	// Output: conflict: log("a", "hello"), but no log("b", "hello") [invariant.ded:15]
+	fmt.Print(graph.BecauseLost(graph.Roots[0]))
+	// Output: the message log from a to b, sent at 1, was lost to the omission O(a,b,1): it would have delivered log("b", "hello") at 2
 }

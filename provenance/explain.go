@@ -31,7 +31,7 @@ func Explain(ctx context.Context, run *eval.Run, space *eval.Space, goals ...Goa
 
 // Violations explains each violated goal. For a missing tuple of post or of a persistent relation,
 // it explains the matching pre tuple, if any, and then the absence. For a tuple of the relation
-// never or of a transient relation, it explains why it holds. The roots are in that order; see [Graph.RootsOf].
+// never or of a transient relation, it explains why it holds. The roots are in that order.
 func Violations(ctx context.Context, run *eval.Run, space *eval.Space, violated ...Goal) (*Graph, error) {
 	pre := run.Program().Pre
 	var goals []Goal
@@ -41,14 +41,7 @@ func Violations(ctx context.Context, run *eval.Run, space *eval.Space, violated 
 		}
 		goals = append(goals, g)
 	}
-	graph, err := Explain(ctx, run, space, goals...)
-	if err != nil {
-		return nil, err
-	}
-	if graph.Summary, err = Summarize(ctx, run, violated...); err != nil {
-		return nil, err
-	}
-	return graph, nil
+	return Explain(ctx, run, space, goals...)
 }
 
 // build explains the queued goals until the queue is empty.

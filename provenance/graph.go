@@ -144,8 +144,6 @@ type Graph struct {
 	Space    bool // the graph was built with an eval.Space, so Node.Possible is set
 	Nodes    []Node
 	Roots    []NodeID // the goals that the graph explains
-	// Summary explains the first violation. It is nil unless the graph comes from [Violations].
-	Summary *Summary
 }
 
 // Node returns a node. The caller must not change its slices.

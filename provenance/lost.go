@@ -133,20 +133,24 @@ func (l LostSupport) same(other LostSupport) bool {
 		l.From == other.From && l.To == other.To && l.Tuple == other.Tuple
 }
 
-// SeenCrashes lists, sorted, the crashes and outages that matter to a goal because a rule reads the
-// built-in relation crash or outage.
-func (g *Graph) SeenCrashes(root NodeID) []failure.Fault {
-	w := &lossWalk{graph: g}
-	w.walk(root)
-	var crashes []failure.Fault
-	for _, id := range w.queue {
-		n := g.Node(id)
-		if n.Kind == Holds && (n.Relation == g.Program.Crash || n.Relation == g.Program.Outage) {
-			crashes = append(crashes, seenFault(g.Program, n.Fact))
-		}
+// maxLosses limits the lost messages that are listed for one goal.
+const maxLosses = 4
+
+// BecauseLost describes in a few lines the lost messages that affect a goal.
+func (g *Graph) BecauseLost(goal NodeID) string {
+	lost, more, others := g.LostSupports(goal, maxLosses)
+	var b strings.Builder
+	for _, l := range lost {
+		fmt.Fprintln(&b, l)
 	}
-	slices.SortFunc(crashes, failure.Fault.Compare)
-	return slices.Compact(crashes)
+	if more > 0 {
+		b.WriteString("and " + numeral.Count(more, "more lost message"))
+		if len(others) > 0 {
+			b.WriteString(", by " + failure.Names(others))
+		}
+		b.WriteString("\n")
+	}
+	return b.String()
 }
 
 // lossWalk searches the goals breadth-first for lost messages.

@@ -190,7 +190,7 @@ func (c *chooser) prefer(children []NodeID, test func(*Node) bool) []NodeID {
 // extract builds the graph of the kept nodes.
 func (c *chooser) extract() *extraction {
 	g := c.graph
-	out := &Graph{Program: g.Program, Spec: g.Spec, Scenario: g.Scenario, Space: g.Space, Summary: g.Summary}
+	out := &Graph{Program: g.Program, Spec: g.Spec, Scenario: g.Scenario, Space: g.Space}
 	x := &extraction{chooser: c, out: out, number: map[NodeID]NodeID{}, wanted: map[NodeID][]NodeID{}}
 	for _, r := range g.Roots {
 		out.Roots = append(out.Roots, x.want(r, c.kept[r]))

@@ -206,7 +206,7 @@ func TestBriefNamesAllThatFit(t *testing.T) {
 	i.source = src
 	g := i.why(t, `ok("z")`, faults...).Reason()
 	named := func(lines int) int {
-		text, _ := g.Brief(lines, TextOptions{})
+		text, _ := g.Brief(lines, TextOptions{}, nil)
 		shown, rest, _ := strings.Cut(text, "\nand likewise for ")
 		for k, f := range faults {
 			if strings.Contains(shown, f.String()) == strings.Contains(rest, f.String()) {
@@ -258,5 +258,19 @@ func TestPlainBranches(t *testing.T) {
 	text := i.why(t, `r("a")`).Text(TextOptions{ASCII: true})
 	if strings.Count(text, "|- p(") != 1 || strings.Count(text, "`- q(") != 1 {
 		t.Error(text)
+	}
+}
+
+func TestElidedTuplesAreNotCalledImpossible(t *testing.T) {
+	reason := instance{`peer("b", "a")@1..;
+vote(M, T)@async :- peer(N, M), now(N, T);
+vote(N, T)@next :- leader(N, T);
+leader(N, T) :- vote(N, T);
+pre("x") :- peer(_, _);
+post("x") :- leader(_, _);`, []string{"a", "b"}, failure.Spec{EOT: 16, Crashes: 1},
+	}.why(t, `post("x")`, failure.CrashAt("b", 1)).Reason()
+	text, _ := reason.Brief(40, TextOptions{}, nil)
+	if want := `leader("a", 1)@16 does not hold …`; !strings.Contains(text, want) {
+		t.Errorf("missing %q in\n%s", want, text)
 	}
 }

@@ -11,6 +11,9 @@ type Graph struct {
 	// Faults lists the faults of the execution. A diagram shows all of them, even those that no
 	// node mentions.
 	Faults []Fault
+	// In a graph of tuples, Support names the strong nodes and edges, Falsifier is the formula that
+	// removes them, and Remark is an entry of the legend.
+	Support, Falsifier, Remark string
 }
 
 // GraphKind is the type of a [GraphNode].
@@ -51,35 +54,14 @@ type GraphNode struct {
 	Frontier bool
 	// Children are the node's premises, as indices into Nodes.
 	Children []int
-	// In a causal slice, Edges has the kind of the edge to each child, and Roles has the role of
-	// each line of Label. Missing entries are zero.
-	Edges []EdgeKind
-	Roles []LineRole
-	// Until, if not 0, marks a fold: the label describes the rounds from Time to Until.
-	Until int
+	// Only a graph of tuples has the remaining fields. It has no nodes for rules and messages.
+	Edges  []GraphEdge // to each child
+	Strong bool        // the tuple is in the highlighted support
+	Note   string      // the author's text below the tuple
 }
 
-// EdgeKind is the way in which a step of a causal slice depends on an earlier one.
-type EdgeKind uint8
-
-// The kinds of edges.
-const (
-	StateEdge    EdgeKind = iota // through the state of a node
-	MessageEdge                  // through a message
-	LateEdge                     // through a delayed or duplicated message
-	FaultEdge                    // through a tuple that a fault removes
-	IndirectEdge                 // through steps that are not shown
-)
-
-// LineRole is the role of a line in a box of a causal slice.
-type LineRole uint8
-
-// The roles of lines.
-const (
-	PlainLine   LineRole = iota // a message or a change of state
-	PremiseLine                 // a tuple that the step reads
-	InputLine
-	FaultLine
-	KeyLine  // a conflicting tuple, or the guard that blocks progress
-	NoteLine // an author's note
-)
+// GraphEdge is the rule or message by which a tuple depends on another.
+type GraphEdge struct {
+	Message, Strong bool
+	Fault           string // the fault that loses the message, or ""
+}

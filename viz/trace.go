@@ -2,6 +2,7 @@ package viz
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"molly/internal/base/numeral"
@@ -180,4 +181,13 @@ type Cell struct {
 	Node    string // or ""
 	Text    string
 	Missing bool // it violates the invariant: a required tuple is absent, or a forbidden one is present
+	Time    int  // the round of a forbidden tuple; 0 for a tuple at the end of the run
+}
+
+// Label returns the text of a cell with its time, if it has one.
+func (c Cell) Label() string {
+	if c.Time == 0 {
+		return c.Text
+	}
+	return c.Text + " at time " + strconv.Itoa(c.Time)
 }

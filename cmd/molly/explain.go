@@ -5,6 +5,8 @@ import (
 	"context"
 	"strings"
 
+	"molly"
+
 	"github.com/spf13/cobra"
 
 	"molly/export/text"
@@ -105,7 +107,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 
 // lineage explains the goals, or else the run's violations. If a resource limit stops the
 // evaluation of all executions, it returns the cause as cut and explains from this run alone.
-func (e *session) lineage(ctx context.Context, sc failure.Scenario, goals []provenance.Goal) (g *provenance.Graph, cut, err error) {
+func (e *session) lineage(ctx context.Context, sc failure.Scenario, goals []provenance.Goal) (g *molly.Explanation, cut, err error) {
 	// The backstop counts from an interrupt, so the grace period must include the time that the evaluation takes to stop.
 	late, cancel := process.Late(ctx)
 	defer cancel()

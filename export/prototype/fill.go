@@ -47,14 +47,14 @@ func execution(ctx context.Context, s sample.Source, sc failure.Scenario) (x Exe
 		return x, errors.New("the prototype's format does not support never invariants")
 	}
 	x.Run = entry(judged)
-	graph, err := view.Outcome(ctx, judged, s.Space)
+	graph, err := view.Outcome(ctx, judged, s.Space, s.RerunWork)
 	if err != nil {
 		return x, err
 	}
 	title := view.Title(s.Name, judged.Run)
 	x.SpaceTime = lamport.Draw(view.Trace(title, judged, graph), lamport.Options{})
 	if graph != nil {
-		shown, whole := view.LineageWithin(lineage.Readable, title, judged.Run, graph)
+		shown, whole := view.LineageWithin(lineage.Readable, title, judged.Run, graph.Graph)
 		x.Lineage = lineage.Draw(shown, lineage.Options{Fold: lineage.Readable, Of: len(whole.Nodes)})
 	}
 	p := judged.Run.Program()

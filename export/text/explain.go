@@ -4,7 +4,8 @@ import (
 	"io"
 	"strings"
 
-	"molly/internal/explain/story"
+	"molly/internal/explain/cause"
+
 	"molly/provenance"
 	"molly/verify"
 )
@@ -17,23 +18,21 @@ const (
 // Explanation prints why tuples do or do not hold. It prints the whole graph if it is short or full
 // is set; otherwise it prints the cause and one reason, shortened if necessary. violated lists the
 // violations that the graph explains, if any.
-func Explanation(w io.Writer, s Subject, graph *provenance.Graph, violated []verify.Violation, full bool, o provenance.TextOptions) error {
+func Explanation(w io.Writer, s Subject, graph *cause.Explanation, violated []verify.Violation, full bool, o provenance.TextOptions) error {
 	return Style{}.Explanation(w, s, graph, violated, full, o)
 }
 
 // Explanation is the function [Explanation] in a style.
-func (s Style) Explanation(w io.Writer, subject Subject, graph *provenance.Graph, violated []verify.Violation, full bool, o provenance.TextOptions) error {
+func (s Style) Explanation(w io.Writer, subject Subject, graph *cause.Explanation, violated []verify.Violation, full bool, o provenance.TextOptions) error {
 	p := &printer{Style: s, w: w}
 	if full {
 		p.printf("%s", graph.Text(o))
 	} else {
-		if graph.Summary != nil && len(violated) > 0 {
-			violated = explainedFirst(subject, violated, graph.Summary)
-			p.printf("%s\n", violations(subject, violated, graph.Summary))
-			if story.Of(graph.Summary) != nil {
-				p.printf("%s\n%s\n", p.Paint(Title, "Cause"), indent(p.cause(graph.Summary)))
-			}
-			if outline := p.outline(graph.Summary); outline != "" {
+		if graph.Cause != nil && len(violated) > 0 {
+			violated = explainedFirst(subject, violated, graph.Cause)
+			p.printf("%s\n", violations(subject, violated, graph.Cause))
+			p.printf("%s\n%s\n", p.Paint(Title, "Cause"), indent(p.cause(graph.Cause)))
+			if outline := p.outline(graph.Cause); outline != "" {
 				p.printf("%s\n%s\n", p.Paint(Title, "Outline"), indent(outline))
 			}
 		}
@@ -46,27 +45,28 @@ func (s Style) Explanation(w io.Writer, subject Subject, graph *provenance.Graph
 }
 
 // brief prints an explanation in about briefLines lines.
-func brief(graph *provenance.Graph, o provenance.TextOptions) string {
+func brief(graph *cause.Explanation, o provenance.TextOptions) string {
 	if len(graph.Nodes) <= briefNodes {
 		if text := graph.Text(o); strings.Count(text, "\n") <= briefLines {
 			return text
 		}
 	}
 	reason := graph.Reason()
-	text, all := reason.Brief(briefLines, o)
+	text, all := reason.Brief(briefLines, o, graph.Cause.Affected())
 	if all {
 		return text + "\nShowing one explanation; use --full to see all.\n"
 	}
-	return lostMessages(reason) + text + "\nShowing part of one explanation; use --full to see all.\n"
+	if graph.Cause == nil {
+		text = lostMessages(reason) + text
+	}
+	return text + "\nShowing part of one explanation; use --full to see all.\n"
 }
 
-// lostMessages lists the losses behind the roots of a reason that has no summary.
+// lostMessages lists the losses behind the roots of a reason.
 func lostMessages(reason *provenance.Graph) string {
 	var b strings.Builder
-	if reason.Summary == nil {
-		for _, root := range reason.Roots {
-			b.WriteString(reason.BecauseLost(root))
-		}
+	for _, root := range reason.Roots {
+		b.WriteString(reason.BecauseLost(root))
 	}
 	if b.Len() == 0 {
 		return ""

@@ -3,9 +3,10 @@ package text
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
+
+	"molly/internal/explain/cause"
 
 	"molly/datalog"
 	"molly/eval"
@@ -13,7 +14,6 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/explain/focus"
-	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/view"
@@ -31,10 +31,10 @@ type Explained struct {
 	// is nil, Unexplained says why.
 	Reason      *provenance.Graph
 	Unexplained string
-	// Summary explains one violation; by default it is that of Reason. With a Summary and
-	// no Reason, the diagram of the run is printed only if the verdict still fits in 40 lines.
-	Summary *provenance.Summary
-	// Verbose prints every step of the summary with its rule and premises instead of the cause.
+	// Cause, if not nil, explains one violation. With a Cause and no Reason, the diagram of the run
+	// is printed only if the verdict still fits in 40 lines.
+	Cause *cause.Cause
+	// Verbose prints every step of the cause with its rule and premises.
 	// It also adds the details of the search, such as its size and the witnesses of claims.
 	Verbose bool
 	// Outlook qualifies a violation that is checked at EOT.
@@ -57,10 +57,7 @@ const (
 
 // finding writes one counterexample, if possible in room lines plus the commands.
 func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) {
-	if why.Summary == nil && why.Reason != nil {
-		why.Summary = why.Reason.Summary
-	}
-	f.Violated = explainedFirst(s, f.Violated, why.Summary)
+	f.Violated = explainedFirst(s, f.Violated, why.Cause)
 	section := func(title, body string) {
 		if body != "" {
 			p.section(title)
@@ -72,34 +69,34 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	faults := p.faults(slices.DeleteFunc(slices.Clone(f.Scenario), isInput))
 	section("Faults", cmp.Or(strings.Join(faults, "\n"), "none")+"\n")
 	section("Inputs", inputLines(f.Scenario))
-	title, violated := "Violated", violations(s, verify.Separate(s.Program, f.Violated), why.Summary)
+	title, violated := "Violated", violations(s, verify.Separate(s.Program, f.Violated), why.Cause)
 	if s.Program.Never == datalog.NoRelation && s.Program.Transients == nil {
 		title = fmt.Sprintf("Violated at time %d", s.Spec.EOT)
 	}
-	if why.Summary == nil && why.Unexplained != "" {
+	if why.Cause == nil && why.Unexplained != "" {
 		violated += "  (" + why.Unexplained + ")\n"
 	}
 	section(title, violated)
-	if why.Summary != nil && why.Verbose {
-		section("Cause", why.Summary.Timeline(math.MaxInt))
-		section("Possible causes", p.guesses(why.Summary))
-	} else if why.Summary != nil {
+	if why.Cause != nil && why.Verbose {
+		section("Cause", why.Cause.Timeline())
+		section("Possible causes", p.guesses(why.Cause))
+	} else if why.Cause != nil {
 		if a := why.Against; a != nil && a.Node != "" {
-			story.Of(why.Summary).Show(a.Node, a.Time)
+			why.Cause.Story.Show(a.Node, a.Time)
 		}
-		section("Cause", p.cause(why.Summary))
+		section("Cause", p.cause(why.Cause))
 	}
-	outline := p.outline(why.Summary)
+	outline := p.outline(why.Cause)
 	section("Outline", outline)
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())
 	}
-	if why.Summary != nil && story.Of(why.Summary) != nil && story.Of(why.Summary).Stuck != nil {
+	if why.Cause != nil && why.Cause.Story.Stuck != nil {
 		why.mayClear = false // a longer run has not cleared it
 	}
 	run, last := cmp.Or(why.Run, f.Run), lastViolation(f)
 	section("Note", separation(run, last)+merge(s, run, last)+outlook(s, f, why))
-	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {
+	if always := why.Reason != nil || why.Cause == nil; why.Run != nil && (always || room > headingLines) {
 		diagram, without := view.Terminal(why.Run, why.Reason)
 		if without != "" {
 			diagram += "(" + without + "; molly run shows all messages)\n"
@@ -115,10 +112,10 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	section("To reproduce", s.Command("run", f.Scenario)+"\n"+explain+"\n")
 }
 
-// explainedFirst orders violations to match their summary, which may be nil or the caller's own.
-func explainedFirst(s Subject, list []verify.Violation, summary *provenance.Summary) []verify.Violation {
+// explainedFirst orders violations to match their cause, which may be nil or the caller's own.
+func explainedFirst(s Subject, list []verify.Violation, c *cause.Cause) []verify.Violation {
 	ordered := focus.Order(s.Program, list)
-	if summary != nil && len(list) > 0 && summary.Violated.Relation != ordered[0].Goal().Relation {
+	if c != nil && len(list) > 0 && c.Story.Violated.Relation != ordered[0].Goal().Relation {
 		return list
 	}
 	return ordered
@@ -163,10 +160,10 @@ func inputLines(sc failure.Scenario) string {
 	return strings.Join(append(lines, ""), "\n")
 }
 
-// violations lists violated tuples. With a summary, the first is shown with its conflict and the
+// violations lists violated tuples. With a cause, the first is shown with its conflict and the
 // others share a line.
-func violations(s Subject, list []verify.Violation, summary *provenance.Summary) (text string) {
-	if summary == nil || len(list) == 0 {
+func violations(s Subject, list []verify.Violation, c *cause.Cause) (text string) {
+	if c == nil || len(list) == 0 {
 		for _, v := range list[:min(len(list), MostViolations)] {
 			text += v.Describe(s.Program) + "\n"
 		}
@@ -176,8 +173,8 @@ func violations(s Subject, list []verify.Violation, summary *provenance.Summary)
 		return text
 	}
 	text = list[0].Describe(s.Program) + "\n" + indent(instead(s, list[0]))
-	if summary.Invariant != provenance.NoRuleID {
-		text += "  " + summary.DescribeConflict() + "\n"
+	if c.Story.Invariant != nil {
+		text += "  " + c.DescribeConflict() + "\n"
 	}
 	var others []string
 	for i, v := range list[1:] {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"molly/failure"
-	"molly/internal/explain/story"
 	"molly/verify"
 )
 
@@ -62,10 +61,10 @@ func optionsOf(sc failure.Scenario) []failure.Fault {
 
 // inLoop returns the labels of the options that the first turn of a cause's loop takes.
 func inLoop(options []failure.Fault, why Explained) (labels []string) {
-	if why.Summary == nil || story.Of(why.Summary) == nil || story.Of(why.Summary).Loop == nil {
+	if why.Cause == nil || why.Cause.Story.Loop == nil {
 		return nil
 	}
-	loop := story.Of(why.Summary).Loop
+	loop := why.Cause.Story.Loop
 	for _, option := range options {
 		inTurn := loop.Start <= option.Time && option.Time < loop.Start+loop.Period
 		if inTurn && !slices.Contains(labels, option.Label()) {

@@ -3,12 +3,12 @@ package text
 import (
 	"cmp"
 
+	"molly/internal/explain/cause"
+
 	"molly/failure"
 	"molly/internal/explain/outline"
-	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 	"molly/internal/front/render/ansi"
-	"molly/provenance"
 )
 
 // Style configures the output. The zero value is plain text, for files, pipes and tests.
@@ -25,35 +25,35 @@ type Style struct {
 const widest = 120
 
 // cause writes the cause of a violation, and leaves room to indent it.
-func (s Style) cause(summary *provenance.Summary) string {
-	return summary.StyledCause(provenance.CauseStyle{
-		Width:    s.indentedWidth(),
-		Fault:    s.painter(Doubt),
-		Conflict: s.painter(Bad),
-	})
+func (s Style) cause(c *cause.Cause) string {
+	page := s.page()
+	c.Write(page)
+	return page.String()
 }
 
 // guesses writes the waits that no rerun confirms, or returns "".
-func (s Style) guesses(summary *provenance.Summary) string {
+func (s Style) guesses(c *cause.Cause) string {
 	page := &wording.Page{Width: s.indentedWidth()}
-	if told := story.Of(summary); told != nil {
-		wording.Guesses(told, page)
+	wording.Guesses(c.Story, page)
+	return page.String()
+}
+
+// outline writes the outline of a long cause, or returns "". The cause may be nil.
+func (s Style) outline(c *cause.Cause) string {
+	if c == nil {
+		return ""
+	}
+	page := s.page()
+	if o := outline.OfLong(c.Story); o != nil {
+		o.Write(page)
 	}
 	return page.String()
 }
 
-// outline writes the outline of a long cause, or returns "". The summary may be nil.
-func (s Style) outline(summary *provenance.Summary) string {
-	if summary == nil {
-		return ""
-	}
-	page := &wording.Page{Width: s.indentedWidth(), Paint: map[wording.Emphasis]func(string) string{
+func (s Style) page() *wording.Page {
+	return &wording.Page{Width: s.indentedWidth(), Paint: map[wording.Emphasis]func(string) string{
 		wording.Fault: s.painter(Doubt), wording.Conflict: s.painter(Bad),
 	}}
-	if o := outline.OfLong(story.Of(summary)); o != nil {
-		o.Write(page)
-	}
-	return page.String()
 }
 
 func (s Style) indentedWidth() int { return min(cmp.Or(s.Width, widest), widest) - len("  ") }

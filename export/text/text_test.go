@@ -14,6 +14,9 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
+
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/eval"
@@ -110,21 +113,22 @@ func (g *golden) verdict(s text.Subject, o verify.Options, explain bool) {
 	}
 	why := text.Explained{Unexplained: "timed out"}
 	if explain && len(v.Findings) > 0 {
-		why.Run, why.Reason = g.reason(s, v.Findings[0].Scenario)
+		run, x := g.explain(s, v.Findings[0].Scenario)
+		why.Run, why.Reason, why.Cause = run, x.Reason(), x.Cause
 	}
 	g.do(text.Verdict(g, text.Style{}, s, found, why))
 }
 
-// reason runs a scenario and finds one reason for its violation.
-func (g *golden) reason(s text.Subject, faults failure.Scenario) (*eval.Run, *provenance.Graph) {
+// explain runs a scenario and explains its violation.
+func (g *golden) explain(s text.Subject, faults failure.Scenario) (*eval.Run, *cause.Explanation) {
 	g.Helper()
 	w, x := g.execute(s, faults)
 	space, err := w.Space(g.Context())
 	g.do(err)
 	violated := x.Violated[:min(len(x.Violated), text.MostViolations)]
-	graph, err := provenance.Violations(g.Context(), x.Run, space, verify.Goals(violated)...)
+	graph, err := cause.Explain(g.Context(), x.Run, space, verify.Goals(violated), waits.DefaultWork)
 	g.do(err)
-	return x.Run, graph.Reason()
+	return x.Run, graph
 }
 
 func (g *golden) execute(s text.Subject, faults failure.Scenario) (*verify.World, *verify.Judged) {
@@ -302,7 +306,7 @@ func TestExplanations(t *testing.T) {
 		w, x := g.execute(s, c.faults)
 		space, err := w.Space(t.Context())
 		g.do(err)
-		graph, err := provenance.Violations(t.Context(), x.Run, space, verify.Goals(x.Violated)...)
+		graph, err := cause.Explain(t.Context(), x.Run, space, verify.Goals(x.Violated), waits.DefaultWork)
 		g.do(err)
 		g.title("%s with %v", c.name, c.faults)
 		g.do(text.Explanation(g, s, graph, x.Violated, false, provenance.TextOptions{Depth: 100}))

@@ -3,7 +3,8 @@ package wire
 import (
 	"molly/datalog"
 	"molly/failure"
-	"molly/provenance"
+	"molly/internal/explain/cause"
+	"molly/internal/explain/story"
 )
 
 // Cause summarizes the steps that lead to the first violation, taking never before the other
@@ -12,7 +13,6 @@ type Cause struct {
 	Conflict  []CauseTuple    `json:"conflict"`            // the tuples that together violate the invariant
 	Invariant *Position       `json:"invariant,omitempty"` // the rule that reads the conflicting tuples
 	Steps     []CauseStep     `json:"steps"`               // all steps up to the violation, in time order
-	Omitted   int             `json:"omitted,omitempty"`   // no longer set, because steps has the whole run
 	Redundant *failure.Faults `json:"redundant,omitempty"` // faults without which the violation still occurs
 	Batches   []CauseBatch    `json:"batches,omitempty"`   // messages of a FIFO link that arrive in one round
 	Outline   *Outline        `json:"outline,omitempty"`   // a summary, if a safety violation or a stuck run has a long cause
@@ -61,23 +61,23 @@ type CauseBatch struct {
 	Arrives int      `json:"arrives"` // the time at which both arrive
 }
 
-// NewCause converts a summary, which may be nil.
-func NewCause(s *provenance.Summary) *Cause {
-	if s == nil {
+// NewCause converts a cause, which may be nil.
+func NewCause(found *cause.Cause) *Cause {
+	if found == nil {
 		return nil
 	}
-	c := causeEncoder{s}
+	c := causeEncoder{found}
 	out := &Cause{
-		Conflict: c.claims(s.Conflict), Invariant: c.rule(s.Invariant), Steps: []CauseStep{}, Omitted: s.Omitted,
+		Conflict: c.claims(c.Conflict), Invariant: positionOfRule(c.Story.Invariant), Steps: []CauseStep{},
 		Outline: c.outline(), Waits: c.waits(), Period: c.period(), Limit: c.limit(),
 	}
-	if len(s.Redundant) > 0 {
-		out.Redundant = faults(s.Redundant)
+	if len(c.Story.Redundant) > 0 {
+		out.Redundant = faults(c.Story.Redundant)
 	}
-	for _, step := range s.Steps {
-		out.Steps = append(out.Steps, c.step(step))
+	for _, row := range c.Rows {
+		out.Steps = append(out.Steps, c.step(row))
 	}
-	for _, b := range s.Batches {
+	for _, b := range c.Batches {
 		out.Batches = append(out.Batches, CauseBatch{
 			From: b.From, To: b.To, Arrives: b.Arrives,
 			Tuples: []string{c.tuple(b.First), c.tuple(b.Second)}, Sent: []int{b.First.Time, b.Second.Time},
@@ -86,27 +86,27 @@ func NewCause(s *provenance.Summary) *Cause {
 	return out
 }
 
-type causeEncoder struct{ *provenance.Summary }
+type causeEncoder struct{ *cause.Cause }
 
-func (c causeEncoder) step(step provenance.Step) CauseStep {
+func (c causeEncoder) step(row *cause.Row) CauseStep {
 	out := CauseStep{
-		Kind: string(step.Kind), Node: step.Node, Time: step.Time,
-		Position: newPosition(c.Position(step)), KeptBy: c.rule(step.KeptBy), Premises: step.Premises,
-		Conflicting: step.Conflicting, Rank: step.Rank, Effects: c.claims(step.Effects),
+		Kind: string(row.Action), Node: row.Node, Time: row.Time,
+		Position: newPosition(c.Position(row)), KeptBy: positionOfRule(row.KeptBy), Premises: row.Premises,
+		Conflicting: row.Conflict, Rank: row.Rank, Effects: c.claims(c.Effects(row)),
 	}
-	if step.Kind != provenance.StepFault && step.Kind != provenance.StepTimeout {
-		out.Tuple, out.TupleTime = c.tuple(step.Tuple), step.Tuple.Time
+	if row.Action != cause.Fault && row.Action != cause.Timeout {
+		out.Tuple, out.TupleTime = c.tuple(row.Tuple), row.Tuple.Time
 	}
-	if step.ReplacedBy != nil {
-		out.ReplacedBy = c.tuple(*step.ReplacedBy)
+	if row.ReplacedBy != nil {
+		out.ReplacedBy = c.tuple(*row.ReplacedBy)
 	}
-	if step.Replaces != nil {
-		out.Replaces = c.tuple(*step.Replaces)
+	if old := row.Change().Old; old != nil {
+		out.Replaces = c.tuple(*old)
 	}
-	if len(step.Faults) > 0 {
-		out.Faults = faults(step.Faults)
+	if injected := row.Injected(); len(injected) > 0 {
+		out.Faults = faults(injected)
 	}
-	for _, f := range step.Erased {
+	for _, f := range row.Erased {
 		out.Erased = append(out.Erased, c.tuple(f))
 	}
 	return out
@@ -116,14 +116,14 @@ func (c causeEncoder) tuple(f datalog.Fact) string {
 	return datalog.FormatTuple(c.Program.SourceName(f.Relation), c.Program.Payload(f.Relation, f.Args))
 }
 
-func (c causeEncoder) rule(id int) *Position {
-	if id == provenance.NoRuleID {
+func positionOfRule(r *datalog.Rule) *Position {
+	if r == nil {
 		return nil
 	}
-	return newPosition(c.Program.Rule(id).Pos)
+	return newPosition(r.Pos)
 }
 
-func (c causeEncoder) claims(list []provenance.Claim) (out []CauseTuple) {
+func (c causeEncoder) claims(list []story.Claim) (out []CauseTuple) {
 	for _, claim := range list {
 		out = append(out, CauseTuple{c.tuple(claim.Fact), claim.Time, claim.Holds})
 	}

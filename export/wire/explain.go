@@ -3,6 +3,8 @@ package wire
 import (
 	"strings"
 
+	"molly/internal/explain/cause"
+
 	"molly/datalog"
 	"molly/failure"
 	"molly/provenance"
@@ -20,10 +22,10 @@ type Explain struct {
 }
 
 // NewExplain returns a graph that explains a run under a scenario, without warnings.
-func NewExplain(spec failure.Spec, nodes []string, s failure.Scenario, g *provenance.Graph) Explain {
+func NewExplain(spec failure.Spec, nodes []string, s failure.Scenario, x *cause.Explanation) Explain {
 	return Explain{
-		Schema: Schema, Spec: NewSpec(spec, nodes), Scenario: s.Faults(), Graph: NewGraph(g),
-		Warnings: []Diagnostic{}, Cause: NewCause(g.Summary),
+		Schema: Schema, Spec: NewSpec(spec, nodes), Scenario: s.Faults(), Graph: NewGraph(x.Graph),
+		Warnings: []Diagnostic{}, Cause: NewCause(x.Cause),
 	}
 }
 

@@ -35,20 +35,20 @@ type OutlineMessage struct {
 }
 
 func (c causeEncoder) outline() *Outline {
-	o := outline.OfLong(story.Of(c.Summary))
+	o := outline.OfLong(c.Story)
 	if o == nil {
 		return nil
 	}
 	out := &Outline{
 		Relations: []string{}, Milestones: []Milestone{},
-		Initially: c.effects(o, o.Start), Lost: c.messages(o.Lost),
+		Initially: c.claims(o.Effects(o.Start)), Lost: c.messages(o.Lost),
 	}
 	for _, r := range o.Vocabulary {
 		out.Relations = append(out.Relations, c.Program.SourceName(r))
 	}
 	for _, m := range o.Milestones {
 		milestone := Milestone{
-			Kind: string(m.Kind), Time: m.Time, Text: o.Describe(m), Changes: c.effects(o, m.Steps),
+			Kind: string(m.Kind), Time: m.Time, Text: o.Describe(m), Changes: c.claims(o.Effects(m.Steps)),
 			Messages: c.messages(m.Messages), Lost: c.messages(m.Lost),
 			Conflicting: m.Conflict, Deciding: m.Deciding,
 		}
@@ -58,13 +58,6 @@ func (c causeEncoder) outline() *Outline {
 		out.Milestones = append(out.Milestones, milestone)
 	}
 	return out
-}
-
-func (c causeEncoder) effects(o *outline.Outline, steps []*story.Step) (list []CauseTuple) {
-	for _, claim := range o.Effects(steps) {
-		list = append(list, CauseTuple{c.tuple(claim.Fact), claim.Time, claim.Holds})
-	}
-	return list
 }
 
 func (c causeEncoder) messages(steps []*story.Step) (list []OutlineMessage) {

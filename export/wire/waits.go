@@ -1,7 +1,6 @@
 package wire
 
 import (
-	"molly/internal/explain/story"
 	"molly/internal/explain/waits"
 )
 
@@ -19,10 +18,7 @@ type CauseWait struct {
 }
 
 func (c causeEncoder) waits() (list []CauseWait) {
-	told := story.Of(c.Summary)
-	if told == nil {
-		return nil
-	}
+	told := c.Story
 	for _, s := range told.Waits {
 		g, tested := s.Guard, s.Refusal().Wait
 		w := CauseWait{
@@ -41,8 +37,8 @@ func (c causeEncoder) waits() (list []CauseWait) {
 }
 
 func (c causeEncoder) period() int {
-	if told := story.Of(c.Summary); told != nil && told.Stuck != nil {
-		return told.Stuck.Period
+	if c.Story.Stuck != nil {
+		return c.Story.Stuck.Period
 	}
 	return 0
 }
@@ -58,11 +54,11 @@ type CauseLimit struct {
 }
 
 func (c causeEncoder) limit() *CauseLimit {
-	told := story.Of(c.Summary)
-	if told == nil || told.Stuck == nil || told.Stuck.Limit == nil {
+	stuck := c.Story.Stuck
+	if stuck == nil || stuck.Limit == nil {
 		return nil
 	}
-	l := told.Stuck.Limit
+	l := stuck.Limit
 	return &CauseLimit{
 		Guard: l.Guard, Position: newPosition(l.Position), Constant: l.Constant,
 		Value: int(l.Limit), Raised: int(l.Raised), Relation: l.Store,

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly"
 	"molly/datalog"
 	"molly/failure"
@@ -51,10 +53,10 @@ func accountOf(t *testing.T, q *molly.Question, v *molly.Verdict) *account {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cause := why.Summary.Cause()
+	cause := why.Cause.Text()
 	var tuples []string
-	for _, c := range why.Summary.Conflict[:min(len(why.Summary.Conflict), 6)] {
-		tuples = append(tuples, datalog.FormatTuple(why.Summary.Program.Relations[c.Relation].Name, c.Args))
+	for _, c := range why.Cause.Conflict[:min(len(why.Cause.Conflict), 6)] {
+		tuples = append(tuples, datalog.FormatTuple(why.Cause.Program.Relations[c.Relation].Name, c.Args))
 	}
 	for _, f := range scenario {
 		if f.Kind == failure.Input && !f.IsChoice() {
@@ -75,7 +77,7 @@ func accountOf(t *testing.T, q *molly.Question, v *molly.Verdict) *account {
 	}
 	var told *story.Story
 	for _, height := range []float64{1, 0}[:volume.Of(1, 2)] { // the shortest figures, then the default
-		e, err := causes.Explain(t.Context(), q, scenario, height)
+		e, err := causes.Explain(t.Context(), q, scenario, height, waits.DefaultWork)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -225,7 +227,7 @@ func TestCauseWithoutARewriteIsIncomplete(t *testing.T) {
 		grant("a")@2;
 		line(C, "E")@next, line(C, "I")@next :- grant(C);
 		never(C) :- line(C, "E");`, molly.Options{})
-	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0)
+	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0, waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -249,7 +251,7 @@ func TestCauseWithoutAMissedFactIsRejected(t *testing.T) {
 		assigned("a", "x")@1;
 		pre(N, S) :- assigned(N, S);
 		post(N, S) :- owns(N, S);`, molly.Options{})
-	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0)
+	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0, waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,7 +56,7 @@ func explanations(t *testing.T, path string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := summarized.Summary
-	tree, _ := why.Reason.Brief(60, provenance.TextOptions{})
-	return strings.Join([]string{v.Findings[0].Scenario.String(), s.Cause(), s.Timeline(60), tree}, "\n")
+	s := summarized.Cause
+	tree, _ := why.Reason.Brief(60, provenance.TextOptions{}, why.Cause.Affected())
+	return strings.Join([]string{v.Findings[0].Scenario.String(), s.Text(), s.Timeline(), tree}, "\n")
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/explain/outline"
@@ -50,7 +52,7 @@ func stuckOutline(t *testing.T, text string) *causes.Outlined {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o, err := causes.Outline(t.Context(), run, nil)
+	o, err := causes.Outline(t.Context(), run, nil, waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}

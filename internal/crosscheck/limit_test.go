@@ -4,9 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
+
 	"molly/export/wire"
 	"molly/internal/dev/runs"
-	"molly/provenance"
 )
 
 // In each spec, c is pending until s grants one of its numbered requests.
@@ -43,20 +45,20 @@ func TestNoteOnTheLimitOfACounter(t *testing.T) {
 	} {
 		source := strings.Replace(numberedRequests, "GUARD", c.guard, 1) + c.rules
 		run := runs.Of(t, source, "c,s", c.eot, strings.Fields(c.faults)...)
-		summary, err := provenance.Summarize(t.Context(), run, provenance.Goal{Fact: runs.Pattern(t, run, "pending c", c.eot)})
+		found, err := cause.Find(t.Context(), run, runs.Pattern(t, run, "pending c", c.eot), waits.DefaultWork)
 		if err != nil {
 			t.Fatal(err)
 		}
-		cause := wire.NewCause(summary)
-		if cause.Period == 0 {
-			t.Errorf("%s: the run is not stuck:\n%s", name, summary.Cause())
+		encoded := wire.NewCause(found)
+		if encoded.Period == 0 {
+			t.Errorf("%s: the run is not stuck:\n%s", name, found.Text())
 		}
-		if l := cause.Limit; (l == nil) != (c.want == "") {
+		if l := encoded.Limit; (l == nil) != (c.want == "") {
 			t.Errorf("%s: the limit in JSON is %+v, want the guard %q", name, l, c.want)
 		} else if l != nil && (l.Guard != c.want || l.Position.Line != 6 || l.Value != 2 || l.Relation != "tries") {
 			t.Errorf("%s: the limit in JSON is %+v, want %s in line 6, which stops tries at 2", name, l, c.want)
 		}
-		for _, text := range []string{summary.Cause(), summary.Timeline(100)} {
+		for _, text := range []string{found.Text(), found.Timeline()} {
 			_, note, _ := strings.Cut(text, "Note: the run is stuck at the guard ")
 			if got, _, _ := strings.Cut(note, " (test.ded:6)"); got != c.want {
 				t.Errorf("%s: the note names the guard %q, want %q:\n%s", name, got, c.want, text)

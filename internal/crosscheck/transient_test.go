@@ -158,7 +158,7 @@ func TestOutlook(t *testing.T) {
 		q, v := verified(t, c.source, molly.Options{})
 		why, err := q.Summarized(t.Context(), v)
 		if name == "unexplained" {
-			why.Summary = nil
+			why.Cause = nil
 		}
 		var b strings.Builder
 		if err != nil || v.Kind != verify.Counterexample || text.Verdict(&b, text.Style{}, q.Subject(), text.Search{Verdict: v}, why) != nil {

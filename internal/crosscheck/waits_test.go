@@ -35,8 +35,13 @@ const (
 
 func pendingStory(ctx context.Context, t *testing.T, rules string, faults ...string) *story.Story {
 	t.Helper()
+	return pendingStoryWithin(ctx, t, waits.DefaultWork, rules, faults...)
+}
+
+func pendingStoryWithin(ctx context.Context, t *testing.T, limit meter.Work, rules string, faults ...string) *story.Story {
+	t.Helper()
 	run := runs.Of(t, pendingClient+rules, "c,s", 12, faults...)
-	told, err := story.Tell(ctx, run, runs.Pattern(t, run, "pending c", run.EOT()))
+	told, err := story.Tell(ctx, run, runs.Pattern(t, run, "pending c", run.EOT()), limit)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -117,7 +122,7 @@ func TestFalseWaitsAreRejected(t *testing.T) {
 func TestWaitsKeepTheirWorkLimit(t *testing.T) {
 	const limit = meter.Second / 200
 	var work meter.Work
-	told := pendingStory(waits.WithWork(meter.Counting(t.Context(), &work), limit), t, outrunning)
+	told := pendingStoryWithin(meter.Counting(t.Context(), &work), t, limit, outrunning)
 	if work > limit*3/2 || told.Stuck != nil || told.Waits[0].Refusal().Wait.Test != waits.Untested {
 		t.Errorf("the work is %d of %d, and the first wait is %s", work, limit, told.Waits[0].Refusal().Wait.Test)
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/internal/decide"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
@@ -35,7 +37,7 @@ func TestCounterexampleOfALivelockShowsItsLoop(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		told, err := story.Tell(t.Context(), run.Run, run.Violated[0].Goal().Fact)
+		told, err := story.Tell(t.Context(), run.Run, run.Violated[0].Goal().Fact, waits.DefaultWork)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,10 +7,12 @@ import (
 	"maps"
 	"slices"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
+
 	"molly/dedalus"
 	"molly/dedalus/syntax"
 	"molly/failure"
-	"molly/provenance"
 	"molly/verify"
 	"molly/verify/internal/mutate"
 	"molly/verify/prove"
@@ -194,7 +196,7 @@ func (s *search) prepare(p *dedalus.Program) (relevance map[string]int, err erro
 		return nil, err
 	}
 	s.violating = s.observe(run.Run)
-	slice, err := provenance.Summarize(s.ctx, run.Run, verify.Goals(run.Violated)...)
+	slice, err := cause.Find(s.ctx, run.Run, run.Violated[0].Goal().Fact, waits.DefaultWork)
 	if err != nil {
 		return nil, err
 	}

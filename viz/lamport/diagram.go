@@ -296,7 +296,7 @@ func (d *diagram) overflows(c viz.Cell, room func(lane int) float64) bool {
 func spanning(cells []viz.Cell) (list []viz.Cell) {
 	nodes := map[viz.Cell][]string{}
 	for _, c := range cells {
-		content := viz.Cell{Text: c.Text, Missing: c.Missing}
+		content := viz.Cell{Text: c.Label(), Missing: c.Missing}
 		if !slices.Contains(list, content) {
 			list = append(list, content)
 		}
@@ -306,7 +306,7 @@ func spanning(cells []viz.Cell) (list []viz.Cell) {
 	}
 	for i, c := range list {
 		if nodes[c] != nil {
-			list[i].Text = strings.Join(nodes[c], ", ") + ": " + c.Text
+			list[i].Text = strings.Join(nodes[c], ", ") + ": " + c.Label()
 		}
 	}
 	return list
@@ -314,16 +314,16 @@ func spanning(cells []viz.Cell) (list []viz.Cell) {
 
 // outcomeCell wraps a cell for its lane, or else for the whole width.
 func (d *diagram) outcomeCell(c viz.Cell, room func(lane int) float64) outcomeCell {
-	cell := outcomeCell{lane: -1, missing: c.Missing, text: c.Text}
+	cell := outcomeCell{lane: -1, missing: c.Missing, text: c.Label()}
 	lane, located := d.lane[c.Node]
 	switch {
 	case located:
 		cell.lane, cell.node = lane, c.Node
-		cell.lines = d.face.WrapWords(c.Text, d.size, max(room(lane), d.column*d.size), maxCellLines)
+		cell.lines = d.face.WrapWords(c.Label(), d.size, max(room(lane), d.column*d.size), maxCellLines)
 	case d.Width > 0:
-		cell.lines = d.face.Wrap(c.Text, d.size, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), maxCellLines)
+		cell.lines = d.face.Wrap(c.Label(), d.size, max(0.9*(d.Width-d.margin()-3*d.size), 5*d.size), maxCellLines)
 	default:
-		cell.lines = d.face.Wrap(c.Text, d.size, 60*d.size, 1)
+		cell.lines = d.face.Wrap(c.Label(), d.size, 60*d.size, 1)
 	}
 	return cell
 }

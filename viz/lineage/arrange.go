@@ -31,11 +31,11 @@ func (d *diagram) layers() [][]int {
 
 // arrange computes the layout for the given layers.
 func (d *diagram) arrange(layers [][]int) {
-	d.bands, d.edges, d.lanes = nil, nil, nil
+	d.bands, d.edges, d.links, d.lanes = nil, nil, nil, nil
 	nodes := make([]layered.Node, len(d.Nodes))
 	for k, list := range layers {
 		for _, i := range list {
-			nodes[i] = layered.Node{W: d.cells[i].w, H: d.cells[i].h, Layer: k}
+			nodes[i] = layered.Node{W: d.cells[i].w, H: d.cells[i].h + d.cells[i].below, Layer: k}
 		}
 		t := d.bandOf(list[0])
 		if last := len(d.bands) - 1; last >= 0 && d.bands[last].time == t {
@@ -60,6 +60,7 @@ func (d *diagram) arrange(layers [][]int) {
 				d.edges = append(d.edges, layered.Edge{From: i, To: c})
 			}
 		}
+		d.links = append(d.links, d.Nodes[i].Edges...) // a tuple is never its own child
 	}
 	d.layout = layered.Compute(nodes, d.edges, gaps)
 }

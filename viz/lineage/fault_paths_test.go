@@ -67,7 +67,7 @@ func TestLanes(t *testing.T) {
 		},
 	}
 	d := &diagram{Graph: g, Options: Options{Lanes: true}, face: scene.NewTypeface(scene.Sans), folded: newFolding()}
-	d.set(natural(10))
+	d.set(d.preferred([]float64{10})[0])
 	d.arrange(d.layers())
 	if want := []string{g.Places[0], ""}; !slices.Equal(d.lanes, want) {
 		t.Fatalf("the lanes are %q, want %q", d.lanes, want)

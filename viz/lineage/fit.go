@@ -21,7 +21,7 @@ func (d *diagram) fitted() *scene.Scene {
 	needs := d.layout.W + d.Width - d.room() + 0.01
 	if !d.Lanes && len(d.Nodes) <= maxRelayered {
 		for _, size := range sizes[min(1, len(sizes)-1):] {
-			if s := d.layeredFor(narrower(size)); s != nil {
+			if s := d.layeredFor(d.narrower(size)); s != nil {
 				return s
 			}
 		}
@@ -30,21 +30,22 @@ func (d *diagram) fitted() *scene.Scene {
 			step = 1.25
 		}
 		for d.Width *= step; d.Width < needs; d.Width *= step {
-			if s := d.layeredFor(narrower(smallest)); s != nil {
+			if s := d.layeredFor(d.narrower(smallest)); s != nil {
 				return s
 			}
 		}
 	}
 	d.Width = needs
-	d.set(natural(smallest))
+	tried := d.preferred(sizes)
+	d.set(tried[len(tried)-1])
 	d.arrange(d.layers())
 	return d.paint()
 }
 
 // withFewestLayers draws the diagram without extra layers, or returns nil if that is too wide.
 func (d *diagram) withFewestLayers() *scene.Scene {
-	for _, size := range d.Sizes() {
-		d.set(natural(size))
+	for _, s := range d.preferred(d.Sizes()) {
+		d.set(s)
 		d.arrange(d.layers())
 		if d.layout.W <= d.room()+0.01 {
 			return d.paint()

@@ -293,7 +293,8 @@ func (f *folder) above() [][]int {
 // compact renumbers the remaining nodes.
 func (f *folder) compact() (viz.Graph, folding) {
 	number := make([]int, len(f.Nodes))
-	g := viz.Graph{Title: f.Title, Places: f.Places, Faults: f.Faults}
+	g := f.Graph
+	g.Nodes, g.Roots = nil, nil
 	out := newFolding()
 	for i := range f.Nodes {
 		number[i] = len(g.Nodes)

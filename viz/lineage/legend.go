@@ -17,6 +17,9 @@ var faultNotation = []string{
 
 // symbols lists the legend entries of the symbols that the diagram uses.
 func (d *diagram) symbols() (entries []caption.Entry) {
+	if d.tuplesOnly {
+		return d.tupleSymbols()
+	}
 	if len(d.Roots) == 0 {
 		return nil
 	}

@@ -10,6 +10,7 @@
 //	box alone   faults that appear nowhere else in the graph
 //
 // A shared node is drawn once. A large graph is folded (fold.go), with a note in the picture.
+// A graph of tuples has edges instead of rules and messages (tuples.go).
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package lineage
@@ -42,7 +43,9 @@ type Options struct {
 
 // Draw returns the diagram of a graph. If it cannot fit the requested width, it is as narrow as
 // possible.
-func Draw(g viz.Graph, o Options) *scene.Scene {
+func Draw(g viz.Graph, o Options) *scene.Scene { return newDiagram(g, o).draw() }
+
+func newDiagram(g viz.Graph, o Options) *diagram {
 	d := &diagram{Options: o, face: scene.NewTypeface(o.Family), palette: o.Palette(), total: max(len(g.Nodes), o.Of)}
 	d.Graph, d.folded = fold(g, o.Fold)
 	d.boxes = len(d.Nodes)
@@ -52,10 +55,14 @@ func Draw(g viz.Graph, o Options) *scene.Scene {
 	if len(g.Roots) == 1 {
 		d.goalLabel = g.Nodes[g.Roots[0]].Label
 	}
-	if o.Width > 0 {
+	return d
+}
+
+func (d *diagram) draw() *scene.Scene {
+	if d.Width > 0 {
 		return d.fitted()
 	}
-	d.set(natural(o.Points()))
+	d.set(d.preferred([]float64{d.Points()})[0])
 	d.arrange(d.layers())
 	return d.paint()
 }
@@ -71,19 +78,21 @@ type diagram struct {
 	boxes   int // the number of them that are drawn
 	setting
 
-	goalLabel string // of the root before folding, if there is only one
-	unbanded  bool   // see chronological
+	goalLabel  string // of the root before folding, if there is only one
+	tuplesOnly bool   // see [DrawTuples]
+	unbanded   bool   // see chronological
 
 	lines  [][]string // of the labels, by node
 	bands  []band     // from the top
 	layout *layered.Layout
 	edges  []layered.Edge
-	cells  []cell // by node
+	links  []viz.GraphEdge // by edge, in a graph of tuples
+	cells  []cell          // by node
 	lanes  []string
 }
 
-// cell is the size of a node.
-type cell struct{ w, h float64 }
+// cell is the size of a node, and the space that it keeps free below its box.
+type cell struct{ w, h, below float64 }
 
 // band is the layers of one time.
 type band struct{ time, first, last int }
@@ -101,7 +110,7 @@ func (d *diagram) set(s setting) {
 			width = d.step * d.size
 		}
 		maxLines := d.maxLines
-		if d.isFaults(i) { // list all faults
+		if d.isFaults(i) || d.tuplesOnly { // omit no fault and no replica
 			maxLines = 1000
 		}
 		d.lines[i] = d.face.WrapWords(d.labelOf(i), size, width, maxLines)
@@ -109,7 +118,7 @@ func (d *diagram) set(s setting) {
 		h := size * (scene.Leading*float64(len(d.lines[i])-1) + 1)
 		switch n.Kind {
 		case viz.Goal:
-			w, h = w+1.4*d.size, h+0.8*d.size
+			w, h = w+d.padding*d.size, h+0.8*d.size
 			if n.Crash {
 				w += 1.2 * d.size
 			}
@@ -126,7 +135,10 @@ func (d *diagram) set(s setting) {
 				w, h = w+2*d.size, h+0.5*d.size
 			}
 		}
-		d.cells[i] = cell{w, h}
+		d.cells[i] = cell{w, h, d.below * d.size}
+		if n.Note != "" {
+			d.cells[i] = d.withNote(n, d.cells[i])
+		}
 	}
 }
 

@@ -34,6 +34,9 @@ func (d *diagram) paint() *scene.Scene {
 			s.W = max(s.W, margin+d.face.Width(note, d.small(), false)+d.size)
 		}
 		s.W = max(s.W, caption.TitleWidth(d.face, d.Title, d.size))
+		if d.tuplesOnly {
+			s.W = max(s.W, 20*d.size) // for the falsifier
+		}
 	}
 	captions := caption.New(d.Style, d.face, d.size, s.W)
 	title, height := captions.Heading(d.Title)
@@ -45,12 +48,20 @@ func (d *diagram) paint() *scene.Scene {
 	var items []scene.Item
 	items = append(items, d.bandItems(margin, s.W)...)
 	items = append(items, d.laneItems()...)
-	for i, e := range d.edges {
-		items = append(items, d.edge(i, e.From, e.To))
+	for _, strong := range []bool{false, true} { // the support covers the other edges
+		for i, e := range d.edges {
+			if strong == (d.tuplesOnly && d.links[i].Strong) {
+				items = append(items, d.edge(i, e.From, e.To))
+			}
+		}
 	}
 	for i := range d.Nodes {
+		if d.Nodes[i].Note != "" {
+			items = append(items, d.noteItem(i))
+		}
 		items = append(items, d.node(i))
 	}
+	items = append(items, d.lossItems()...)
 	s.Items = scene.Moved(items, margin, top)
 	s.Items = append(s.Items, title...)
 	for k, note := range notes {
@@ -59,6 +70,7 @@ func (d *diagram) paint() *scene.Scene {
 			scene.Text{String: note, At: at, Size: d.small(), Colour: d.palette.Soft},
 		}})
 	}
+	d.addFalsifier(s)
 	legend, height := captions.Legend(d.symbols())
 	s.Items = append(s.Items, scene.Moved(legend, 0, s.H)...)
 	s.H += height
@@ -163,6 +175,9 @@ func (d *diagram) laneItems() []scene.Item {
 }
 
 func (d *diagram) pen(n *viz.GraphNode, root bool) scene.Pen {
+	if d.tuplesOnly {
+		return d.tuplePen(viz.GraphEdge{Strong: n.Strong}, n.Cut)
+	}
 	pen := scene.Pen{Colour: d.palette.Ink, Width: 0.8}
 	switch {
 	case n.Cut:
@@ -189,8 +204,17 @@ func (d *diagram) edge(i, from, to int) scene.Item {
 	route := d.layout.Routes[i]
 	pen := scene.Pen{Colour: d.palette.Soft, Width: 0.7}
 	a, b := &d.Nodes[from], &d.Nodes[to]
-	class := "edge"
+	class, label := "edge", ""
 	switch {
+	case d.tuplesOnly:
+		e := d.links[i]
+		if e.Message {
+			class = "message"
+		}
+		pen, class = d.tuplePen(e, e.Fault != ""), tupleClass(class, e.Strong, e.Fault != "")
+		if e.Fault != "" {
+			label = "× " + e.Fault // DOT cannot cross out an edge
+		}
 	case (a.Cut && b.Cut) || (a.Kind == viz.Goal && a.Cut && b.Absent) || (b.Cut && a.Absent):
 		pen = scene.Pen{Colour: d.palette.Lost, Width: 0.9}
 		class = "edge cut"
@@ -199,11 +223,14 @@ func (d *diagram) edge(i, from, to int) scene.Item {
 		pen.Dash = []float64{2.5, 2}
 	}
 	tail, tip := start(route)
-	shapes := []scene.Shape{route.Drawn(pen), scene.Arrowhead(tail, tip, 0.5*d.size).Filled(pen.Colour)}
+	if d.below > 0 {
+		tail, tip = tip, tip.Add(scene.Point{Y: -d.below * d.size})
+	}
+	shapes := []scene.Shape{route.Drawn(pen), scene.Arrowhead(tail, tip, max(0.5, 1.1*d.below)*d.size).Filled(pen.Colour)}
 	return scene.Item{
 		Class: class, Shapes: shapes,
 		Data: []scene.Attribute{{Name: "from", Value: id(to)}, {Name: "to", Value: id(from)}},
-		Edge: &scene.Edge{From: id(from), To: id(to), Route: route, Style: pen, Back: true},
+		Edge: &scene.Edge{From: id(from), To: id(to), Route: route, Style: pen, Back: true, Label: label},
 	}
 }
 
@@ -268,10 +295,17 @@ func (d *diagram) outline(n *viz.GraphNode, b scene.Box, root bool) (shapes []sc
 	return shapes
 }
 
+// box returns the frame of a node.
+func (d *diagram) box(i int) scene.Box {
+	b := d.layout.Boxes[i]
+	b.Y1 -= d.cells[i].below
+	return b
+}
+
 // node draws a node with its label.
 func (d *diagram) node(i int) scene.Item {
 	n := &d.Nodes[i]
-	b := d.layout.Boxes[i]
+	b := d.box(i)
 	root := slices.Contains(d.Roots, i)
 	pen, shapes := d.pen(n, root), d.outline(n, b, root)
 	form, class := forms[n.Kind], kinds[n.Kind]
@@ -283,6 +317,8 @@ func (d *diagram) node(i int) scene.Item {
 		form, class = "box", "fault"
 	}
 	switch {
+	case d.tuplesOnly:
+		class = tupleClass("tuple", n.Strong, n.Cut)
 	case n.Cut:
 		class += " cut"
 		text = d.palette.Lost

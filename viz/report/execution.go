@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"molly/internal/explain/cause"
+
 	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/explain/conclusion"
@@ -33,7 +35,7 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	if len(run.Scenario) > 0 {
 		x.Name, x.Tried = run.Scenario.String(), run.Scenario.Summary()
 	}
-	graph, err := view.Outcome(f.ctx, judged, f.Space)
+	graph, err := view.Outcome(f.ctx, judged, f.Space, f.RerunWork)
 	if err != nil {
 		return x, err
 	}
@@ -41,7 +43,7 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	x.Trace = view.Trace(title, judged, graph)
 	if len(judged.Violated) > 0 {
 		x.Kind = Bad
-		subject, comparison := view.Subject{Run: judged, Edits: f.Labels}, ""
+		subject, comparison := view.Subject{Run: judged, Edits: f.Labels, RerunWork: f.RerunWork}, ""
 		if f.Against != nil {
 			if subject.Fixed, comparison, err = f.Against(run.Scenario); err != nil {
 				return x, err
@@ -50,7 +52,7 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 		if x.Explanation, err = subject.Explain(f.ctx, graph); err != nil {
 			return x, err
 		}
-		x.Lineage.Whole = view.Lineage(title, judged.Run, graph)
+		x.Lineage.Whole = view.Lineage(title, judged.Run, graph.Graph)
 		x.Taught = violations(judged.Run.Program(), judged.Violated, x.Explanation.Conflict)
 		if comparison != "" {
 			x.Taught = append(x.Taught, strings.TrimSpace(comparison))
@@ -70,12 +72,12 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 			return x, err
 		}
 		if claims := view.Claims(judged.Run); claims != nil { // the whole graph expands the same goal
-			if graph, err = provenance.Explain(f.ctx, judged.Run, nil, claims...); err != nil {
+			if graph, err = cause.WithoutCause(provenance.Explain(f.ctx, judged.Run, nil, claims...)); err != nil {
 				return x, err
 			}
 		}
 		if graph != nil {
-			x.Lineage.Shown, x.Lineage.Whole = view.LineageWithin(Boxes, title, judged.Run, graph)
+			x.Lineage.Shown, x.Lineage.Whole = view.LineageWithin(Boxes, title, judged.Run, graph.Graph)
 		}
 		x.Taught = []string{"The invariant holds in this execution."}
 		if judged.Vacuous {
@@ -138,13 +140,13 @@ func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 	if err != nil {
 		return err
 	}
-	graph, err := provenance.Explain(f.ctx, f.free.Run, space, goals...)
+	graph, err := cause.WithoutCause(provenance.Explain(f.ctx, f.free.Run, space, goals...))
 	if err != nil {
 		return err
 	}
 	x.Before = view.Trace(view.Heading(f.Name, f.free.Run), f.free, graph)
 	x.Before.Changes = view.Counterparts(f.free.Run, x.Trace.Changes)
-	x.Lost.Whole = view.Difference(view.Heading(f.Name, judged.Run), judged.Run, graph)
+	x.Lost.Whole = view.Difference(view.Heading(f.Name, judged.Run), judged.Run, graph.Graph)
 	x.Lost.Shown = x.Lost.Whole
 	return nil
 }

@@ -10,6 +10,8 @@ package sample
 import (
 	"context"
 
+	"molly/internal/base/meter"
+
 	"molly/failure"
 	"molly/verify"
 	"molly/viz/view"
@@ -19,8 +21,9 @@ import (
 type Source struct {
 	Name string // of the program, for headings
 	// Run runs a scenario and checks the invariant.
-	Run   func(context.Context, failure.Scenario) (*verify.Judged, error)
-	Space view.Space
+	Run       func(context.Context, failure.Scenario) (*verify.Judged, error)
+	Space     view.Space
+	RerunWork meter.Work // see [view.Subject]
 }
 
 // Run is an execution of a search.

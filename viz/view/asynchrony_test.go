@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
@@ -80,7 +82,7 @@ func TestViewsOfAsynchrony(t *testing.T) {
 			t.Fatal(err)
 		}
 		space := spaceOf(p, o)
-		about, err := Outcome(t.Context(), judged, space)
+		about, err := Outcome(t.Context(), judged, space, waits.DefaultWork)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -90,9 +92,9 @@ func TestViewsOfAsynchrony(t *testing.T) {
 		}
 		var b bytes.Buffer
 		printTrace(&b, Trace(Title("relays", judged.Run), judged, about))
-		printGraph(&b, Lineage("lineage", judged.Run, about))
+		printGraph(&b, Lineage("lineage", judged.Run, about.Graph))
 		printTrace(&b, Trace(Title("relays", free.Run), free, before))
-		printGraph(&b, Difference("difference", judged.Run, before))
+		printGraph(&b, Difference("difference", judged.Run, before.Graph))
 		text, without := Terminal(judged.Run, about.Reason())
 		fmt.Fprintf(&b, "terminal  %q\n%s", without, text)
 		golden(t, filepath.Join("testdata", "wide-"+name+".golden"), b.Bytes())
@@ -117,13 +119,13 @@ never(N, "too late") :- got(N), closed(N);
 	if err != nil {
 		t.Fatal(err)
 	}
-	about, err := Outcome(t.Context(), judged, spaceOf(&q, o))
+	about, err := Outcome(t.Context(), judged, spaceOf(&q, o), waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
 	printTrace(&b, Trace("never", judged, about))
-	printGraph(&b, Lineage("lineage", judged.Run, about))
+	printGraph(&b, Lineage("lineage", judged.Run, about.Graph))
 	golden(t, filepath.Join("testdata", "never.golden"), b.Bytes())
 }
 

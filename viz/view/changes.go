@@ -5,22 +5,20 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/explain/cause"
+
 	"molly/datalog"
 	"molly/eval"
-	"molly/provenance"
 	"molly/viz"
 )
 
 // maxCauses limits the automatic marks other than the conflicting tuples.
 const maxCauses = 4
 
-// decidingChanges returns the state changes that an explanation blames for a violation.
-func decidingChanges(run *eval.Run, about *provenance.Graph) (list []viz.Change) {
-	if about == nil {
-		return nil
-	}
+// decidingChanges returns the state changes that a cause, which may be nil, blames for a violation.
+func decidingChanges(run *eval.Run, about *cause.Cause) (list []viz.Change) {
 	causes := 0
-	for _, c := range about.Summary.Changes() {
+	for _, c := range about.Changes() {
 		kind := viz.Added
 		if c.Lost && heldSince(run, c.Tuple, c.Time) < c.Time {
 			kind = viz.Removed
@@ -50,7 +48,7 @@ func decidingChanges(run *eval.Run, about *provenance.Graph) (list []viz.Change)
 	return list
 }
 
-// heldSince returns the start of the interval up to time in which a tuple holds. A summary may name
+// heldSince returns the start of the interval up to time in which a tuple holds. A cause may name
 // a later derivation of a tuple that is derived in every round.
 func heldSince(run *eval.Run, tuple datalog.Fact, time int) int {
 	same := func(h eval.History) bool { return slices.Equal(h.Tuple, tuple.Args) }

@@ -37,15 +37,14 @@ var ErrNoOutline = errors.New("only a safety violation, a stuck run and a goal t
 // tell selects the steps to draw: those of the goals, or of a violation, or else all.
 func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err error) {
 	unedited := s.Fixed == nil && s.Show == nil && !s.AllMessages && len(e.Hide)+len(e.Keep)+len(e.Mark) == 0
-	if unedited && s.goals == nil && s.known != nil && s.known.Summary != nil &&
-		story.Of(s.known.Summary) != nil {
-		return story.Of(s.known.Summary), nil
+	if unedited && s.goals == nil && s.known != nil && s.known.Cause != nil {
+		return s.known.Cause.Story, nil
 	}
 	if s.goals != nil {
 		told, err = s.tellGoals(ctx)
 	} else if len(s.Run.Violated) == 0 {
 		told, err = story.Whole(ctx, s.Run.Run)
-	} else if told, err = story.Tell(ctx, s.Run.Run, violatedGoals(s.Run)[0].Fact); err == nil && s.Fixed != nil {
+	} else if told, err = story.Tell(ctx, s.Run.Run, violatedGoals(s.Run)[0].Fact, s.RerunWork); err == nil && s.Fixed != nil {
 		told.Against(ctx, s.Fixed.Run)
 	}
 	if err != nil {

@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 
+	"molly/internal/base/meter"
+	"molly/internal/explain/cause"
+
 	"molly/datalog"
 	"molly/internal/base/within"
 	"molly/internal/explain/conclusion"
@@ -44,16 +47,18 @@ type Subject struct {
 	Fixed *verify.Judged
 	// Conclusion, if not nil, replaces the cut in the figure of a goal. FixConclusion does so for Fixed.
 	Conclusion, FixConclusion *conclusion.Conclusion
+	// RerunWork limits the reruns that test what a stuck run waits for. 0 selects about two CPU seconds.
+	RerunWork meter.Work
 
-	goals []provenance.Goal // what the step figures explain instead of the violation
-	known *provenance.Graph // the Outcome of Run, if several pictures share it
+	goals []provenance.Goal  // what the step figures explain instead of the violation
+	known *cause.Explanation // the Outcome of Run, if several pictures share it
 }
 
-func (s Subject) outcome(ctx context.Context) (*provenance.Graph, error) {
+func (s Subject) outcome(ctx context.Context) (*cause.Explanation, error) {
 	if s.known != nil {
 		return s.known, nil
 	}
-	return Outcome(ctx, s.Run, s.Space)
+	return Outcome(ctx, s.Run, s.Space, s.RerunWork)
 }
 
 // Selection lists the relations whose changes are marked on the lifelines. It may be empty.
@@ -68,7 +73,7 @@ func (s Subject) editor() *editor {
 	return e
 }
 
-func (s Subject) trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Trace {
+func (s Subject) trace(title string, judged *verify.Judged, about *cause.Explanation) viz.Trace {
 	t := Trace(title, judged, about)
 	if s.Show != nil {
 		t.Changes = relationChanges(judged.Run, s.Show.Relations, t.Changes)
@@ -171,10 +176,10 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 	shown, err := within.Context(ctx, func() (shown viz.Graph) {
 		var whole viz.Graph
 		if s.Free != nil {
-			whole = Difference(s.Title, s.Run.Run, graph)
+			whole = Difference(s.Title, s.Run.Run, graph.Graph)
 			shown = whole
 		} else {
-			shown, whole = LineageWithin(o.Fold, s.Title, run, graph)
+			shown, whole = LineageWithin(o.Fold, s.Title, run, graph.Graph)
 		}
 		o.Of = len(whole.Nodes)
 		return shown

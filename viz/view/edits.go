@@ -354,11 +354,7 @@ func (e *editor) trace(t viz.Trace) viz.Trace {
 	t.Outcomes = edited(t.Outcomes, func(o *viz.Outcome) bool {
 		shown := e.kept(o.Name) || !slices.Contains(e.Hide, o.Name)
 		o.Name, o.Cells = e.text(o.Name), edited(o.Cells, func(c *viz.Cell) bool {
-			tuple, time, dated := strings.Cut(c.Text, violatedAt)
-			c.Node, c.Text = e.node(c.Node), e.renamed(tuple, true)
-			if dated {
-				c.Text += violatedAt + e.text(time)
-			}
+			c.Node, c.Text = e.node(c.Node), e.renamed(c.Text, true)
 			return true
 		})
 		return shown

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
@@ -91,7 +93,7 @@ func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Opti
 	if err != nil {
 		t.Fatal(err)
 	}
-	graph, err := Outcome(t.Context(), judged, w.Space)
+	graph, err := Outcome(t.Context(), judged, w.Space, waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +121,7 @@ func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Opti
 		}
 	}
 	for _, boxes := range []int{lineage.Readable, 5} {
-		shown, _ := LineageWithin(boxes, name, judged.Run, graph)
+		shown, _ := LineageWithin(boxes, name, judged.Run, graph.Graph)
 		s := lineage.Draw(shown, lineage.Options{Fold: boxes, Style: scene.Style{Width: float64(300 * (boxes % 2))}})
 		for _, fault := range scenes.Unreadable(s) {
 			t.Errorf("%s: the lineage in %d boxes: %s", name, boxes, fault)
@@ -131,37 +133,8 @@ func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Opti
 		}
 	}
 	reason := graph.Reason()
-	for i := range judged.Violated {
-		lines := reason.Because(reason.RootsOf(i, len(judged.Violated)))
-		for _, f := range scenario {
-			if (f.Kind == failure.Omission || f.Kind == failure.Crash) && !hasFault(lines, f) {
-				t.Errorf("%s: the reasons of violation %d do not name %v:\n%s", name, i, f, lines)
-			}
-		}
-	}
 	seenInTerminal(t, judged.Run, reason)
 	return len(scenario)
-}
-
-// hasFault reports whether a text names a fault.
-func hasFault(text string, f failure.Fault) bool {
-	if f.Kind == failure.Crash {
-		return strings.Contains(text, f.String()) || strings.Contains(text, fmt.Sprintf("the crash of %s at %d:", f.Node, f.Time)) ||
-			strings.Contains(text, fmt.Sprintf("%s crashes at time %d", f.Node, f.Time))
-	}
-	before, _, _ := strings.Cut(f.String(), fmt.Sprintf(",%d)", f.Time))
-	for _, part := range strings.Split(text, before+",")[1:] {
-		times, _, _ := strings.Cut(part, ")")
-		for _, times := range strings.Split(times, ", ") {
-			first, last, several := strings.Cut(times, "…")
-			from, _ := strconv.Atoi(first)
-			to, _ := strconv.Atoi(last)
-			if from == f.Time || (several && from <= f.Time && f.Time <= to) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // inDiagram reports whether a space-time diagram shows a fault: as a lost, delayed or duplicated

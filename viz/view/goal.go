@@ -48,7 +48,7 @@ func (s Subject) tellGoals(ctx context.Context) (*story.Story, error) {
 	run := s.Run.Run
 	for _, g := range s.goals {
 		if len(g.Matches(run)) == 0 {
-			told, err := story.Tell(ctx, run, g.Fact)
+			told, err := story.Tell(ctx, run, g.Fact, s.RerunWork)
 			if err != nil {
 				return nil, err
 			}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/verify"
 )
 
@@ -35,12 +37,12 @@ func TestHelperLabels(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		graph, err := Outcome(t.Context(), judged, w.Space)
+		graph, err := Outcome(t.Context(), judged, w.Space, waits.DefaultWork)
 		if err != nil {
 			t.Fatal(err)
 		}
 		var got []string
-		for _, n := range Lineage(name, judged.Run, graph).Nodes {
+		for _, n := range Lineage(name, judged.Run, graph.Graph).Nodes {
 			got = append(got, n.Label)
 			if generated.MatchString(n.Label) {
 				t.Errorf("%s: the label %s names a helper relation", name, n.Label)

@@ -8,11 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	"molly/viz"
+
 	"molly/internal/base/within"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/support"
 	"molly/provenance"
-	"molly/viz/internal/tuples"
 	"molly/viz/lineage"
 	"molly/viz/scene"
 )
@@ -66,7 +67,7 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	}
 	b.graph, b.run, b.events = graph, run, facts.NewSchema(run.Program()).Input
 	b.affected = affectedRelations(run, b.events)
-	caption := tuples.Graph{Title: e.heading(s.Title)}
+	caption := viz.Graph{Title: e.heading(s.Title)}
 	if derived := b.highlight(supports, n); !derived {
 		alone, err := supports[n-1].Alone(ctx, run)
 		if err != nil {
@@ -78,8 +79,9 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		b.highlight(supports[n-1:n], 1)
 		b.faulty, caption.Remark = nil, "This is the run in which only this support arrives."
 	}
-	if o.Lanes || e.Order != nil {
-		caption.Lanes = e.lanes(run.Nodes())
+	o.Lanes = o.Lanes || e.Order != nil
+	if o.Lanes {
+		caption.Places = e.lanes(run.Nodes())
 	}
 	if n > 0 {
 		losses, err := supports[n-1].Losses(ctx, run, goal)
@@ -126,7 +128,7 @@ type detail struct {
 }
 
 // fit draws the most detailed graph that has at most o.Fold boxes and suits the column.
-func (b *tupleBuilder) fit(ctx context.Context, caption tuples.Graph, o lineage.Options) (*scene.Scene, error) {
+func (b *tupleBuilder) fit(ctx context.Context, caption viz.Graph, o lineage.Options) (*scene.Scene, error) {
 	details := []detail{
 		{},
 		{false, true, "Only events and messages are drawn."},
@@ -164,10 +166,10 @@ func (b *tupleBuilder) fit(ctx context.Context, caption tuples.Graph, o lineage.
 }
 
 // draw draws a graph, with smaller text if it is too tall, and reports whether it suits the column.
-func (b *tupleBuilder) draw(ctx context.Context, g tuples.Graph, o lineage.Options) (*scene.Scene, bool, error) {
+func (b *tupleBuilder) draw(ctx context.Context, g viz.Graph, o lineage.Options) (*scene.Scene, bool, error) {
 	height, crossings := cmp.Or(o.Height, tallestLDFI), 0
 	picture, err := within.Context(ctx, func() (picture *scene.Scene) {
-		picture, crossings = tuples.Draw(g, o.Style)
+		picture, crossings = lineage.DrawTuples(g, o)
 		return picture
 	})
 	if err != nil || o.Width <= 0 {

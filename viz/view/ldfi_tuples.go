@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"molly/viz"
+
 	"molly/datalog"
 	"molly/eval"
 	"molly/provenance"
@@ -28,9 +30,9 @@ type tupleBuilder struct {
 }
 
 // build adds the tuples of the current detail to a graph that has only its texts.
-func (b *tupleBuilder) build(caption tuples.Graph, fold bool) (tuples.Graph, error) {
-	b.out, b.source = caption, nil
-	b.out.Remark = strings.TrimSpace(caption.Remark + " " + b.remark)
+func (b *tupleBuilder) build(caption viz.Graph, fold bool) (viz.Graph, error) {
+	b.out, b.source = tuples.Graph{}, nil
+	caption.Remark = strings.TrimSpace(caption.Remark + " " + b.remark)
 	clear(b.number)
 	for _, r := range b.graph.Roots {
 		b.out.Nodes[b.add(r)].Root = true
@@ -50,12 +52,12 @@ func (b *tupleBuilder) build(caption tuples.Graph, fold bool) (tuples.Graph, err
 		b.out.DropImplied()
 	}
 	err := b.attachNotes()
-	if fold && b.out.Lanes == nil {
+	if fold && caption.Places == nil {
 		b.out.MergeReplicas(leastReplicas, func(relation string, args []string) string {
 			return b.text(terse(relation + "(" + strings.Join(args, ", ") + ")"))
 		})
 	}
-	return b.out, err
+	return b.out.AddTo(caption), err
 }
 
 func (b *tupleBuilder) attachNotes() error {

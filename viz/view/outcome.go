@@ -3,6 +3,9 @@ package view
 import (
 	"context"
 
+	"molly/internal/base/meter"
+	"molly/internal/explain/cause"
+
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/explain/focus"
@@ -17,18 +20,23 @@ type Space func(context.Context) (*eval.Space, error)
 // NoSpace is the Space of a diagram that needs only the concrete run.
 func NoSpace(context.Context) (*eval.Space, error) { return nil, nil }
 
-// Outcome explains a run's violations or, if it has none, its tuples of post at EOT. The graph is
-// nil if there are neither.
-func Outcome(ctx context.Context, judged *verify.Judged, space Space) (*provenance.Graph, error) {
-	if goals := violatedGoals(judged); len(goals) > 0 {
-		return explain(ctx, provenance.Violations, judged.Run, space, goals)
+// Outcome explains a run's violations or, if it has none, its tuples of post at EOT. The result is
+// nil if there are neither. rerunWork is as in [Subject].
+func Outcome(ctx context.Context, judged *verify.Judged, space Space, rerunWork meter.Work) (*cause.Explanation, error) {
+	goals := violatedGoals(judged)
+	if len(goals) == 0 {
+		return explain(ctx, provenance.Explain, judged.Run, space, achieved(judged.Run))
 	}
-	return explain(ctx, provenance.Explain, judged.Run, space, achieved(judged.Run))
+	all, err := space(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return cause.Explain(ctx, judged.Run, all, goals, rerunWork)
 }
 
 // Before explains, in the failure-free run, the tuples that another run violates or, if it violates
 // none, the tuples of post.
-func Before(ctx context.Context, free, judged *verify.Judged, space Space) (*provenance.Graph, error) {
+func Before(ctx context.Context, free, judged *verify.Judged, space Space) (*cause.Explanation, error) {
 	goals := verify.Goals(judged.Violated)
 	if len(goals) == 0 {
 		goals = achieved(free.Run)
@@ -44,7 +52,7 @@ func violatedGoals(judged *verify.Judged) []provenance.Goal {
 // explainer is [provenance.Explain] or [provenance.Violations].
 type explainer func(context.Context, *eval.Run, *eval.Space, ...provenance.Goal) (*provenance.Graph, error)
 
-func explain(ctx context.Context, how explainer, run *eval.Run, space Space, goals []provenance.Goal) (*provenance.Graph, error) {
+func explain(ctx context.Context, how explainer, run *eval.Run, space Space, goals []provenance.Goal) (*cause.Explanation, error) {
 	if len(goals) == 0 {
 		return nil, nil
 	}
@@ -52,7 +60,7 @@ func explain(ctx context.Context, how explainer, run *eval.Run, space Space, goa
 	if err != nil {
 		return nil, err
 	}
-	return how(ctx, run, all, goals...)
+	return cause.WithoutCause(how(ctx, run, all, goals...))
 }
 
 // achieved lists the tuples of post at EOT.

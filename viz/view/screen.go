@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"strings"
 
+	"molly/internal/explain/cause"
+
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/explain/story"
-	"molly/provenance"
 	"molly/verify"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -29,12 +29,12 @@ const (
 
 // Explain explains the violation of a run, or returns ErrNothingViolated. The graph is the run's
 // [Outcome], or nil if the caller does not have it yet.
-func Explain(ctx context.Context, judged *verify.Judged, graph *provenance.Graph) (x Explanation, err error) {
+func Explain(ctx context.Context, judged *verify.Judged, graph *cause.Explanation) (x Explanation, err error) {
 	return Subject{Run: judged}.Explain(ctx, graph)
 }
 
 // Explain is like the function [Explain], but its figures also follow the subject's Fixed run.
-func (s Subject) Explain(ctx context.Context, graph *provenance.Graph) (x Explanation, err error) {
+func (s Subject) Explain(ctx context.Context, graph *cause.Explanation) (x Explanation, err error) {
 	judged := s.Run
 	if len(judged.Violated) == 0 {
 		return x, ErrNothingViolated
@@ -43,16 +43,16 @@ func (s Subject) Explain(ctx context.Context, graph *provenance.Graph) (x Explan
 	if s.known, err = s.outcome(ctx); err != nil {
 		return x, err
 	}
-	summary := s.known.Summary
-	if summary.Invariant != provenance.NoRuleID {
-		x.Conflict = summary.DescribeConflict()
+	found := s.known.Cause
+	if found.Story.Invariant != nil {
+		x.Conflict = found.DescribeConflict()
 	}
-	if told := story.Of(summary); s.Fixed != nil {
+	if told := found.Story; s.Fixed != nil {
 		if d := told.Decide(ctx, s.Fixed.Run); d != nil {
 			told.Show(d.Node, d.Time)
 		}
 	}
-	x.Cause = summary.Cause()
+	x.Cause = found.Text()
 	if s.Style == AutomaticStyle {
 		s.Style = OutlineIfLong
 	}

@@ -2,7 +2,6 @@ package view
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -136,13 +135,7 @@ func until(t viz.Trace, last int) viz.Trace {
 	t = t.Window(t.First, last)
 	t.Unfinished = true
 	t.Outcomes = edited(outcomes, func(o *viz.Outcome) bool {
-		o.Cells = edited(o.Cells, func(c *viz.Cell) bool {
-			time := 0
-			if i := strings.LastIndex(c.Text, violatedAt); i >= 0 {
-				fmt.Sscan(c.Text[i+len(violatedAt):], &time)
-			}
-			return c.Missing && 0 < time && time <= last
-		})
+		o.Cells = edited(o.Cells, func(c *viz.Cell) bool { return 0 < c.Time && c.Time <= last })
 		return o.Cells != nil
 	})
 	return t

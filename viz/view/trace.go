@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/explain/cause"
+
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
@@ -19,15 +21,17 @@ const maxIdleRounds = 1
 
 // Trace converts a checked run, with all its messages, for a space-time diagram. Messages that are
 // not in the explanation about (see [Outcome]) are faint. If about is nil, none is.
-func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Trace {
+func Trace(title string, judged *verify.Judged, about *cause.Explanation) viz.Trace {
 	run := judged.Run
 	p := run.Program()
 	t := viz.Trace{
 		Title: title, Nodes: slices.Clone(run.Nodes()), Outside: map[string]bool{},
 		First: 1, Last: run.EOT(), Quiet: maxIdleRounds, Outcomes: outcomes(judged),
-		Changes: decidingChanges(run, about),
 	}
-	matters := messagesOf(about)
+	var matters map[messageKey]bool
+	if about != nil {
+		t.Changes, matters = decidingChanges(run, about.Cause), messagesOf(about.Graph)
+	}
 	decided := decidedAt(t.Changes, run.EOT())
 	addNodeEvents(&t, run)
 	t.Faults = faultsOf(run.Scenario)
@@ -213,8 +217,6 @@ func messagesOf(graph *provenance.Graph) map[messageKey]bool {
 	return found
 }
 
-const violatedAt = " at time "
-
 // outcomes returns the rows below a diagram: pre and post at EOT, the other relations with missing
 // tuples, and the violating tuples of never and of transient relations with their times.
 func outcomes(judged *verify.Judged) []viz.Outcome {
@@ -236,27 +238,24 @@ func outcomes(judged *verify.Judged) []viz.Outcome {
 	var list []viz.Outcome
 	for _, r := range relations {
 		o := viz.Outcome{Name: p.Relations[r].Name}
-		cell := func(tuple []datalog.Value, missing bool, when string) {
+		cell := func(tuple []datalog.Value, missing bool, time int) {
 			node, text, _ := About(run.Nodes(), tuple)
 			if text == "" {
 				text = node
 			}
-			text += when
-			o.Cells = append(o.Cells, viz.Cell{Node: node, Text: text, Missing: missing})
+			o.Cells = append(o.Cells, viz.Cell{Node: node, Text: text, Missing: missing, Time: time})
 		}
-		when := ""
 		forbidden := r == p.Never || p.TransientNamed(o.Name) != nil
 		if !forbidden {
 			for _, h := range run.Outcomes(r) {
-				cell(h.Tuple, false, "")
+				cell(h.Tuple, false, 0)
 			}
 		}
 		for _, v := range violated {
-			if v.Relation == r {
-				if forbidden {
-					when = fmt.Sprint(violatedAt, v.Time)
-				}
-				cell(v.Args, true, when)
+			if v.Relation == r && forbidden {
+				cell(v.Args, true, v.Time)
+			} else if v.Relation == r {
+				cell(v.Args, true, 0)
 			}
 		}
 		list = append(list, o)

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
@@ -68,7 +70,7 @@ func TestViews(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			about, err := Outcome(t.Context(), judged, w.Space)
+			about, err := Outcome(t.Context(), judged, w.Space, waits.DefaultWork)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -79,9 +81,9 @@ func TestViews(t *testing.T) {
 			title := Title(c.protocol, judged.Run)
 			var b bytes.Buffer
 			printTrace(&b, Trace(title, judged, about))
-			printGraph(&b, Lineage("lineage", judged.Run, about))
+			printGraph(&b, Lineage("lineage", judged.Run, about.Graph))
 			printTrace(&b, Trace(Title(c.protocol, free.Run), free, before))
-			printGraph(&b, Difference("difference", judged.Run, before))
+			printGraph(&b, Difference("difference", judged.Run, before.Graph))
 			text, without := Terminal(judged.Run, about.Reason())
 			fmt.Fprintf(&b, "terminal  %q\n%s", without, text)
 			golden(t, filepath.Join("testdata", strings.ReplaceAll(c.protocol, "/", "-")+".golden"), b.Bytes())
@@ -148,7 +150,7 @@ func printTrace(b *bytes.Buffer, t viz.Trace) {
 	for _, o := range t.Outcomes {
 		fmt.Fprintf(b, "%s", o.Name)
 		for _, c := range o.Cells {
-			fmt.Fprintf(b, "  %s: %s", c.Node, c.Text)
+			fmt.Fprintf(b, "  %s: %s", c.Node, c.Label())
 			if c.Missing {
 				b.WriteString(" missing")
 			}

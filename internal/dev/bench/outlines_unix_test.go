@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/internal/dev/causes"
 	"molly/internal/dev/flaws"
 )
@@ -16,7 +18,7 @@ func BenchmarkOutlines(b *testing.B) {
 	const mmPerPoint = 25.4 / 72
 	measured := samples{}
 	for _, f := range flaws.Read(b, "../../guided/testdata") {
-		o, err := causes.Outline(b.Context(), causes.Replay(b, f), nil)
+		o, err := causes.Outline(b.Context(), causes.Replay(b, f), nil, waits.DefaultWork)
 		if err != nil || o == nil {
 			b.Fatalf("%s has no outline: %v", f.Name, err)
 		}

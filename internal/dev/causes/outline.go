@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/base/meter"
+
 	"molly"
 	"molly/datalog"
 	"molly/eval"
@@ -29,18 +31,18 @@ type Outlined struct {
 }
 
 // Outline outlines a safety violation or a stuck run, or returns nil. The fixed run may be nil.
-func Outline(ctx context.Context, run, fixed *molly.Execution) (*Outlined, error) {
+func Outline(ctx context.Context, run, fixed *molly.Execution, rerunWork meter.Work) (*Outlined, error) {
 	if len(run.Violated) == 0 {
 		return nil, nil
 	}
-	told, err := story.Tell(ctx, run.Run, focus.Goals(run.Run.Program(), run.Violated)[0].Fact)
+	told, err := story.Tell(ctx, run.Run, focus.Goals(run.Run.Program(), run.Violated)[0].Fact, rerunWork)
 	if err != nil || !outline.Applies(told) {
 		return nil, err
 	}
 	if fixed != nil {
 		told.Against(ctx, fixed.Run)
 	}
-	return present(ctx, told, view.Subject{Run: run, Fixed: fixed})
+	return present(ctx, told, view.Subject{Run: run, Fixed: fixed, RerunWork: rerunWork})
 }
 
 // OutlineGoal outlines how a run reaches a tuple.

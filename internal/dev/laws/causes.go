@@ -28,13 +28,13 @@ func explained(edit func(*causes.Explanation)) Law {
 		}
 		for _, sc := range t.scenariosToExplain(s) {
 			height := pick(t.Rand, 0.0, 1)
-			e := must(causes.Explain(waits.WithWork(t.ctx, t.waitsWork()), s.Question, sc, height))
+			e := must(causes.Explain(t.ctx, s.Question, sc, height, t.waitsWork()))
 			if e == nil {
 				continue
 			}
 			edit(e)
 			t.checked("violation")
-			if len(e.Summary.Messages()) > 0 {
+			if slices.ContainsFunc(e.Story.All(), func(s *story.Step) bool { return s.Kind == story.Message }) {
 				t.checked("messages")
 			}
 			if slices.ContainsFunc(e.Story.All(), func(s *story.Step) bool { return s.Kind == story.Refusal }) {
@@ -70,7 +70,7 @@ func explained(edit func(*causes.Explanation)) Law {
 				t.checked("repetition")
 			}
 			for _, p := range e.Check(t.ctx) {
-				t.fail(p.Kind, "%s\nunder %v\n%s", p.Detail, sc, strings.TrimSpace(e.Summary.Cause()))
+				t.fail(p.Kind, "%s\nunder %v\n%s", p.Detail, sc, strings.TrimSpace(e.Cause.Text()))
 			}
 		}
 	}

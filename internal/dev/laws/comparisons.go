@@ -12,7 +12,6 @@ import (
 	"molly/internal/dev/causes"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
-	"molly/internal/explain/waits"
 )
 
 // Comparisons is the law that --against and --difference state only differences between two runs. It compares
@@ -107,14 +106,13 @@ func (t *trial) comparePair(p pair, sc molly.Scenario, edit func(*story.Decision
 		slices.Reverse(p.versions[:])
 	}
 	t.checked("pair")
-	ctx := waits.WithWork(t.ctx, t.waitsWork())
-	told := must(story.Tell(ctx, bug.Run, focus.First(bug.Run.Program(), bug.Violated).Goal().Fact))
-	if !told.Against(ctx, fix.Run) {
+	told := must(story.Tell(t.ctx, bug.Run, focus.First(bug.Run.Program(), bug.Violated).Goal().Fact, t.waitsWork()))
+	if !told.Against(t.ctx, fix.Run) {
 		return
 	}
 	t.checked("deciding step")
 	edit(told.Decision)
-	problems := slices.Concat(causes.CheckDecision(ctx, told), t.rerunDecision(p, sc, told))
+	problems := slices.Concat(causes.CheckDecision(t.ctx, told), t.rerunDecision(p, sc, told))
 	told.Align()
 	for _, problem := range append(problems, causes.CheckPanels(told)...) {
 		t.fail(problem.Kind, "%s\nunder %v\nbug: %v\nfix: %v", problem.Detail, sc, p.versions[0], p.versions[1])

@@ -158,7 +158,7 @@ func TestLawsCanFail(t *testing.T) {
 				s.Time++
 			}
 		}), "false step"},
-		{explained(func(e *causes.Explanation) { e.Summary.Steps, e.Summary.Conflict = nil, nil }), "insufficient"},
+		{explained(func(e *causes.Explanation) { e.Cause.Rows = nil }), "insufficient"},
 		{explained(func(e *causes.Explanation) {
 			for _, s := range e.Story.Steps {
 				if s.Kind == story.Message && e.Run.Spec.Pauses == 0 {

@@ -6,7 +6,6 @@ import (
 	"molly/internal/dev/causes"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/outline"
-	"molly/internal/explain/waits"
 )
 
 // Outlines is the law that an outline replays. Its changes give exactly the run's tuples of its
@@ -49,7 +48,7 @@ func (t *trial) scenariosToExplain(s *subject) []molly.Scenario {
 
 // outlinesOf returns the outlines of a run: that of its safety violation, and that of a random tuple.
 func (t *trial) outlinesOf(x *molly.Execution) (list []*causes.Outlined) {
-	if o := must(causes.Outline(waits.WithWork(t.ctx, t.waitsWork()), x, nil)); o != nil {
+	if o := must(causes.Outline(t.ctx, x, nil, t.waitsWork())); o != nil {
 		t.checked("violation")
 		list = append(list, o)
 	}

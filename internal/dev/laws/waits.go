@@ -3,6 +3,7 @@ package laws
 import (
 	"molly/internal/dev/causes"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 )
 
 // Waits is the law that waits are tested. The unchanged run stays stuck. Each wait that is shown as
@@ -21,7 +22,7 @@ func Waits() Law {
 				if v.Relation == x.Run.Program().Never {
 					continue
 				}
-				told := must(story.Tell(t.ctx, x.Run, v.Goal().Fact))
+				told := must(story.Tell(t.ctx, x.Run, v.Goal().Fact, waits.DefaultWork))
 				t.tallyWaits(told)
 				for _, p := range causes.CheckWaits(t.ctx, told) {
 					t.fail(p.Kind, "%s\nunder %v", p.Detail, sc)

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 
+	"molly/verify"
+
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/eval"
@@ -40,14 +42,14 @@ type widening struct {
 
 // FindRoutes chooses a tuple of post, and bounds under which faults can hit each of its routes and the
 // runs have time to recover. The figure of the conclusion then draws these routes. It returns nil if no
-// run reaches such a tuple, or if the spec is too large.
-func FindRoutes(ctx context.Context, c *Conclusion, free FreeRun) (best *routes.Result) {
+// run reaches such a tuple, or if the spec is too large. It fails only with a *verify.InternalError.
+func FindRoutes(ctx context.Context, c *Conclusion, free FreeRun) (best *routes.Result, _ error) {
 	searching, cancel := meter.WithLimit(ctx, routesWork)
 	defer cancel()
 	proofs := meter.NewBudget(proofsWork)
 	w := newWidening(c)
 	if w.bounds().EOT == 0 { // the search ended before it had any
-		return nil
+		return nil, nil
 	}
 	for range maxWidenings + 1 {
 		found, err := w.find(searching, free)
@@ -55,20 +57,23 @@ func FindRoutes(ctx context.Context, c *Conclusion, free FreeRun) (best *routes.
 			w.horizon, w.recovery = w.horizon+w.recovery/2, w.recovery+w.recovery/2
 			continue
 		}
+		if errors.As(err, new(*verify.InternalError)) {
+			return nil, err
+		}
 		if err != nil || (!found.Complete && best != nil && len(found.Routes) <= len(best.Routes)) {
 			break
 		}
 		best = found
 		if !found.Complete || !w.widen(ctx, found, proofs) {
 			c.verdict.Routes = best
-			return best
+			return best, nil
 		}
 	}
 	if best != nil { // it has asked for larger bounds
 		best.Complete = false
 	}
 	c.verdict.Routes = best
-	return best
+	return best, nil
 }
 
 // StartFrom makes [FindRoutes] choose bounds that are at least as large as those of a failure model.

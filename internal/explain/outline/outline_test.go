@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/internal/dev/causes"
 	"molly/internal/dev/flaws"
 	"molly/internal/dev/tier"
@@ -21,7 +23,7 @@ func TestBundledFlaws(t *testing.T) {
 		t.Run(f.Name, func(t *testing.T) {
 			fix := f
 			fix.Flags = f.Flags[1:]
-			o, err := causes.Outline(t.Context(), causes.Replay(t, f), causes.Replay(t, fix))
+			o, err := causes.Outline(t.Context(), causes.Replay(t, f), causes.Replay(t, fix), waits.DefaultWork)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -54,7 +56,7 @@ func TestSelection(t *testing.T) {
 		{"one message of a link", "bookkeeper-2", "add(session 1, I=1, last 0, writing) p→b4 at 14"},
 	} {
 		f := known[slices.IndexFunc(known, func(f flaws.Flaw) bool { return f.Name == c.flaw })]
-		o, err := causes.Outline(t.Context(), causes.Replay(t, f), nil)
+		o, err := causes.Outline(t.Context(), causes.Replay(t, f), nil, waits.DefaultWork)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -17,13 +17,9 @@ func (l *loop) begin() error {
 			return err
 		}
 	}
-	simplest, err := l.adversary.Solve(l.ctx, support.Query{Condition: l.reached, Smallest: true})
-	if simplest == nil {
+	first, err := l.findRoute(support.Query{Condition: l.reached, Smallest: true})
+	if first == nil {
 		return cmp.Or(err, ErrUnreached)
-	}
-	first, err := l.routeOf(simplest)
-	if err != nil {
-		return err
 	}
 	l.Routes = []*Route{first}
 	return nil

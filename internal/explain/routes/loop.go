@@ -7,9 +7,10 @@ import (
 
 	"molly/circuit"
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/support"
-	"molly/internal/spec/free"
+	"molly/verify"
 )
 
 // loop has one symbolic evaluation of all executions, with a free variable for each kind.
@@ -40,7 +41,7 @@ func newLoop(ctx context.Context, p Problem) *loop {
 func (l *loop) evaluate() (err error) {
 	gates := l.Gates(func(k Kind) circuit.Lit {
 		if _, known := l.stops[k]; !known {
-			l.stops[k] = l.circuit.Var(free.Variable(len(l.Kinds)))
+			l.stops[k] = l.circuit.Free()
 			l.Kinds = append(l.Kinds, k)
 		}
 		return l.stops[k].Not()
@@ -99,10 +100,33 @@ func (l *loop) routeOf(s *support.Solution) (*Route, error) {
 		return nil, err
 	}
 	if !l.Goal.Holds(run) {
-		return nil, errors.New("a concrete run does not confirm the route")
+		return nil, &verify.InternalError{Text: "a concrete run does not confirm the route under " + s.Scenario.String()}
 	}
 	r := &Route{Run: run, Faults: l.adversary.Chosen(run), Derivation: l.Derive(l.Classifier, run, l.Goal)}
-	return r, context.Cause(l.ctx)
+	if l.ctx.Err() != nil { // the derivation may be partial
+		return nil, context.Cause(l.ctx)
+	}
+	return r, nil
+}
+
+// findRoute returns the route of a scenario that satisfies a query, or nil.
+func (l *loop) findRoute(q support.Query) (*Route, error) {
+	solution, err := l.adversary.Solve(l.ctx, q)
+	if solution == nil {
+		return nil, err
+	}
+	return l.routeOf(solution)
+}
+
+// unlessLimit returns nil for an error that only means that the loop has run out of a resource, or
+// that a run has left the range of integers.
+func (l *loop) unlessLimit(err error) error {
+	ended := l.ctx.Err() != nil && !errors.As(err, new(*verify.InternalError))
+	tooLarge := errors.As(err, new(*eval.LimitError)) || errors.As(err, new(*eval.MemoryError))
+	if ended || tooLarge || errors.As(err, new(*eval.OverflowError)) {
+		return nil
+	}
+	return err
 }
 
 // findCut searches for a scenario that cuts all routes. It returns nil if they suffice.
@@ -127,11 +151,11 @@ func (l *loop) findCut(smallest bool) (*Cut, error) {
 
 // cuts reports whether a scenario reaches the goal, but not without some kinds.
 func (l *loop) cuts(scenario failure.Scenario, stopped []Kind) bool {
-	variables := slices.Clone(scenario)
+	var stops []circuit.Lit
 	for _, k := range stopped {
-		variables = append(variables, free.Variable(slices.Index(l.Kinds, k)))
+		stops = append(stops, l.stops[k])
 	}
-	return l.circuit.Evaluate(variables).Holds(l.cut)
+	return l.circuit.Evaluate(scenario, stops...).Holds(l.cut)
 }
 
 // grow adds routes and guards until they suffice. Each turn adds a kind, so it ends.
@@ -157,8 +181,11 @@ func (l *loop) grow() error {
 				stopped = fewer
 			}
 		}
-		if len(stopped) == 0 || l.ctx.Err() != nil {
-			return errors.New("no guard was found")
+		if l.ctx.Err() != nil {
+			return context.Cause(l.ctx)
+		}
+		if len(stopped) == 0 {
+			return &verify.InternalError{Text: "the routes are cut under " + cut.Scenario.String() + ", although no rule stops"}
 		}
 		l.Guards = append(l.Guards, stopped[0])
 	}
@@ -215,7 +242,7 @@ func (l *loop) merge() {
 
 // label moves each route to the smallest scenario in which nothing replaces it, if that run has the
 // same derivation. A limit leaves the route as it is.
-func (l *loop) label() {
+func (l *loop) label() error {
 	for _, r := range l.Routes[1:] {
 		own := l.Own(r)
 		r.Needed = l.cuts(r.Run.Scenario, own)
@@ -227,15 +254,15 @@ func (l *loop) label() {
 			without[l.stops[k]] = circuit.True
 		}
 		q := support.Query{Condition: l.adversary.Substitute(l.cut, without), Fewer: l.Fewer, Smallest: true}
-		solution, _ := l.adversary.Solve(l.ctx, q)
-		if solution == nil {
-			continue
+		other, err := l.findRoute(q)
+		if err = l.unlessLimit(err); err != nil {
+			return err
 		}
-		other, err := l.routeOf(solution)
-		if err == nil && sameKinds(r.Kinds, other.Kinds) {
+		if other != nil && sameKinds(r.Kinds, other.Kinds) {
 			r.Run, r.Faults, r.Last, r.Needed = other.Run, other.Faults, max(r.Last, other.Last), true
 		}
 	}
+	return nil
 }
 
 func sameKinds(a, b []Kind) bool {

@@ -8,7 +8,6 @@ import (
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
-	"molly/internal/explain/waits"
 )
 
 // catchUpRounds is how long a fixed program has to take a step late, in addition to twice its longest timer.
@@ -27,7 +26,7 @@ func (s *Story) beyondDelay(ctx context.Context, d *Decision, c *comparison, bui
 	for _, t := range d.Fixed.Run.Program().Timers() {
 		last = max(last, s.Violated.Time+catchUpRounds+2*max(t.After, t.Every))
 	}
-	fixed := continued(ctx, d.Fixed.Run, last)
+	fixed := s.continued(ctx, d.Fixed.Run, last)
 	if fixed == nil {
 		return d
 	}
@@ -39,7 +38,7 @@ func (s *Story) beyondDelay(ctx context.Context, d *Decision, c *comparison, bui
 	for _, claim := range s.Conflict {
 		starts = append(starts, c.ofViolation(claim))
 	}
-	if own := continued(ctx, s.Run, last); own != nil {
+	if own := s.continued(ctx, s.Run, last); own != nil {
 		starts = append(starts, c.lasting(s.Conflict, compare(own.History, fixed.History))...)
 	}
 	for _, start := range starts {
@@ -52,12 +51,12 @@ func (s *Story) beyondDelay(ctx context.Context, d *Decision, c *comparison, bui
 }
 
 // continued runs a scenario until a later round. It returns nil if that fails or takes too much work.
-func continued(ctx context.Context, run *eval.Run, last int) *builder {
+func (s *Story) continued(ctx context.Context, run *eval.Run, last int) *builder {
 	ev, err := eval.New(run.Program(), run.Nodes(), eval.Options{})
 	if err != nil {
 		return nil
 	}
-	limited, cancel := meter.WithLimit(ctx, waits.Work(ctx))
+	limited, cancel := meter.WithLimit(ctx, s.builder.rerunWork)
 	defer cancel()
 	spec := run.Spec
 	spec.EOT = max(spec.EOT, last)

@@ -128,24 +128,6 @@ func (s *Story) KeptBy(step *Step) *datalog.Rule {
 // IsDetail reports whether a step only stores a message of the same relation.
 func (s *Step) IsDetail() bool { return s.Change().OnArrival && !s.Conflict && s.Change().Old == nil }
 
-// Votes returns the messages that a step counts. A nil step has none.
-func (s *Story) Votes(step *Step) (list []*Step) {
-	if step == nil || step.reads == nil || len(step.reads.counts) == 0 {
-		return nil
-	}
-	for _, l := range Links(step.Causes, func(c *Step) bool {
-		return !c.Change().OnArrival &&
-			!c.Change().ballot
-	}) {
-		direct := slices.ContainsFunc(step.Causes, func(c Cause) bool { return c.Step == l.Step })
-		counted := s.builder.IsCounted(l.Tuple.Relation) || !direct
-		if l.Kind == Message && l.To == step.Node && !l.Absence && counted {
-			list = append(list, l.Step)
-		}
-	}
-	return list
-}
-
 // Blocks reports whether the guard of a Refusal keeps its tuple from being derived.
 func (s *Story) Blocks(step *Step) bool {
 	g := step.Guard

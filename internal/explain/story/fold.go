@@ -336,6 +336,3 @@ func (s *Step) hasValuesOf(other *Step) bool {
 	return slices.Equal(s.Subject().Args, other.Subject().Args) &&
 		(s.Kind != Refusal || slices.EqualFunc(s.guards(), other.guards(), sameGuard))
 }
-
-// Repeats returns the later rounds of the whole run in which a step recurs with the same tuple.
-func (s *Story) Repeats(step *Step) []int { return s.repeats[step] }

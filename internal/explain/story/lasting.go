@@ -21,7 +21,7 @@ func (b *builder) mayRecover(other failure.Scenario) bool {
 	if err != nil {
 		return true
 	}
-	ctx, cancel := meter.WithLimit(meter.Counting(b.ctx, &b.longerRuns), waits.Work(b.ctx)-b.longerRuns)
+	ctx, cancel := meter.WithLimit(meter.Counting(b.ctx, &b.longerRuns), b.rerunWork-b.longerRuns)
 	defer cancel()
 	subject := obligation.Subject{Evaluator: ev, Spec: b.Run.Spec, Scenario: other, Counts: isViolated}
 	if later, err := obligation.Follow(ctx, subject); err == nil && later.Clears == 0 {

@@ -76,7 +76,6 @@ func (b *builder) indexRun() {
 	b.setbacks = map[datalog.RelID][]*Step{}
 	b.firsts = map[*Step]*Step{}
 	b.refusedIn = map[*Step][]*Step{}
-	b.story.repeats = map[*Step][]int{}
 	for _, m := range b.story.Moments {
 		for _, s := range m.Steps {
 			if (s.Kind == Refusal && s.Guard != nil) || s.ErasedBy() != nil {
@@ -87,9 +86,6 @@ func (b *builder) indexRun() {
 				b.refusedIn[message] = append(b.refusedIn[message], s)
 			}
 			b.firsts[s] = b.story.Representative(s)
-			if first := b.story.Look(s).Into; first != nil && slices.Equal(first.Tuple.Args, s.Tuple.Args) {
-				b.story.repeats[first] = append(b.story.repeats[first], s.Time)
-			}
 		}
 	}
 }

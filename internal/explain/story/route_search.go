@@ -15,10 +15,10 @@ import (
 const routesWork = 1 * meter.Second
 
 // searchRoutes returns routes that suffice for the goal, under the bounds of the run.
-func (s *Story) searchRoutes(ctx context.Context) *routes.Result {
+func (s *Story) searchRoutes(ctx context.Context) (*routes.Result, error) {
 	goal, v := s.Outcome.Goal, s.Outcome.Verdict
 	if v != nil && v.Routes != nil && s.takesFirstOf(v.Routes) {
-		return v.Routes
+		return v.Routes, nil
 	}
 	problem := routes.Problem{Run: s.Run, Goal: goal, Derive: Derivation(ctx)}
 	// A verdict is about all inputs. The faults of a run are the premise of its figure, though.
@@ -28,8 +28,7 @@ func (s *Story) searchRoutes(ctx context.Context) *routes.Result {
 	}
 	limited, cancel := meter.WithLimit(ctx, routesWork)
 	defer cancel()
-	found, _ := routes.Find(limited, problem) // the run takes the first route, so there is no error
-	return found
+	return routes.Find(limited, problem)
 }
 
 // takesFirstOf reports whether the story has the goal and the first run of a search.

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -70,10 +71,9 @@ type Story struct {
 	builder *builder
 	looks   map[*Step]*Look
 	edit    Edit
-	repeats map[*Step][]int // see [Story.Repeats]
-	pinned  []place         // see [Story.Show]
-	longest int             // see [Story.SliceAbove]
-	endings map[*Step]int   // the level from which [Story.Drawn] adds each change
+	pinned  []place       // see [Story.Show]
+	longest int           // see [Story.SliceAbove]
+	endings map[*Step]int // the level from which [Story.Drawn] adds each change
 }
 
 // builder builds a story from the steps of its run.
@@ -86,24 +86,27 @@ type builder struct {
 	firsts    map[*Step]*Step   // the representative of each step in the whole run
 	refusedIn map[*Step][]*Step // by message, the steps that refuse or ignore it
 
+	rerunWork  meter.Work // see [Tell]
 	longerRuns meter.Work // the work of mayRecover so far
 }
 
 func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {
 	s := &Story{Run: run, Effects: map[failure.Fault][]Claim{}, looks: map[*Step]*Look{}, longest: longRun}
 	s.Index = newIndex(ctx, run, deliveries, &s.Conflict)
-	s.builder = &builder{Index: s.Index, story: s, followed: map[cell]bool{}}
+	s.builder = &builder{Index: s.Index, story: s, followed: map[cell]bool{}, rerunWork: waits.DefaultWork}
 	return s.builder
 }
 
 // Tell explains a violation: a tuple of never or of a transient relation that holds in the run, or a
 // required tuple that does not. It costs at most one concrete run per fault, and the tests of
-// [waits.Find]. The error is the context's.
-func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, error) {
+// [waits.Find]. rerunWork limits those tests, and each other search that extends the run; 0 selects
+// [waits.DefaultWork]. The error is the context's.
+func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact, rerunWork meter.Work) (*Story, error) {
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
 	}
 	b := newBuilder(ctx, run, run.Deliveries)
+	b.rerunWork = cmp.Or(rerunWork, b.rerunWork)
 	s := b.story
 	s.Violated = Claim{Fact: violated, Holds: b.Has(violated)}
 	passes := []func(){
@@ -201,17 +204,6 @@ func (s *Story) MaxLevel() int {
 	}
 	return level
 }
-
-// Carrier lets an exported type pass its story to other packages of this module, by embedding.
-type Carrier struct{ story *Story }
-
-// Carry wraps a story.
-func Carry(s *Story) Carrier { return Carrier{s} }
-
-func (c Carrier) carried() *Story { return c.story }
-
-// Of returns the story of a value that embeds a [Carrier], or nil.
-func Of(v interface{ carried() *Story }) *Story { return v.carried() }
 
 // All lists the steps of the run, of its waits and of the derivation, in the order of [Story.Steps].
 func (s *Story) All() []*Step {

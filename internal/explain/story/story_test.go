@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/eval"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"
@@ -16,7 +18,7 @@ import (
 // tell explains a tuple, as runs.Pattern reads it, at the end of a run.
 func tell(t testing.TB, run *eval.Run, violated string) *story.Story {
 	t.Helper()
-	s, err := story.Tell(t.Context(), run, runs.Pattern(t, run, violated, run.EOT()))
+	s, err := story.Tell(t.Context(), run, runs.Pattern(t, run, violated, run.EOT()), waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +56,7 @@ func TestTellDoesNoWorkAfterItsContextEnds(t *testing.T) {
 	violated := runs.Pattern(t, run, "never seen", 3)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if s, err := story.Tell(ctx, run, violated); s != nil || !errors.Is(err, context.Canceled) {
+	if s, err := story.Tell(ctx, run, violated, waits.DefaultWork); s != nil || !errors.Is(err, context.Canceled) {
 		t.Errorf("got a story: %t, and the error %v", s != nil, err)
 	}
 }

@@ -18,7 +18,7 @@ func (b *builder) findWaits() {
 	question := waits.Question{
 		History: b.History, Goal: s.Violated.Fact, Transient: s.Transient, Needs: b.needs(), Period: 1,
 		Underway: func(g *facts.Guard) bool { return b.underwayFor(g) != nil },
-		InVain:   b.inVain,
+		InVain:   b.inVain, Work: b.rerunWork,
 	}
 	if s.Loop != nil {
 		question.Period = s.Loop.Period

@@ -59,7 +59,7 @@ type Query struct {
 	Condition circuit.Lit
 	Fewer     int  // if not 0, the scenario has fewer faults than this
 	Smallest  bool // no other scenario has fewer faults
-	// Free are variables of package free. The solution has the values that the solver gave them.
+	// Free are variables from [circuit.Circuit.Free]. The solution has the values that the solver gave them.
 	Free []circuit.Lit
 }
 

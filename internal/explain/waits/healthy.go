@@ -21,7 +21,7 @@ type healthyRun struct {
 
 // findHealthyRun prefers a run in which the wait begins and ends to one in which it never begins.
 func (q *inquiry) findHealthyRun() {
-	ctx, cancel := meter.WithLimit(q.ctx, q.work/healthyPart)
+	ctx, cancel := meter.WithLimit(q.ctx, q.Work/healthyPart)
 	defer cancel()
 	scenario := q.History.Run.Scenario
 	for i := len(scenario) - 1; i >= 0 && q.healthy.route == nil && ctx.Err() == nil; i-- {

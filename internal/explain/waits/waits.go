@@ -76,6 +76,7 @@ type Question struct {
 	Underway func(*facts.Guard) bool
 	// InVain reports whether the head that a guard prevents comes about anyway.
 	InVain func(*facts.Guard, datalog.Fact) bool
+	Work   meter.Work // the limit of all tests
 }
 
 // Result is the answer to a [Question].
@@ -86,29 +87,13 @@ type Result struct {
 	Attempts []Wait
 }
 
-// DefaultWork limits the tests of one run, unless the context comes from [WithWork].
+// DefaultWork is the usual Question.Work.
 const DefaultWork = 2 * meter.Second
-
-type workKey struct{}
-
-// WithWork sets the limit for the tests of each run that is explained under a context.
-func WithWork(ctx context.Context, work meter.Work) context.Context {
-	return context.WithValue(ctx, workKey{}, work)
-}
-
-// Work returns that limit.
-func Work(ctx context.Context) meter.Work {
-	if work, limited := ctx.Value(workKey{}).(meter.Work); limited {
-		return work
-	}
-	return DefaultWork
-}
 
 // inquiry is the state of [Find].
 type inquiry struct {
 	Question
-	ctx  context.Context // ends with the work
-	work meter.Work
+	ctx context.Context // ends with the work
 
 	timers  []datalog.Timer
 	loop    *Loop
@@ -128,10 +113,9 @@ type trial struct {
 
 // Find tests the waits of a run. If the work ends, it returns those that it has confirmed.
 func Find(ctx context.Context, question Question) Result {
-	work := Work(ctx)
-	testing, cancel := meter.WithLimit(ctx, work)
+	testing, cancel := meter.WithLimit(ctx, question.Work)
 	defer cancel()
-	q := &inquiry{Question: question, ctx: testing, work: work, timers: question.History.Program.Timers()}
+	q := &inquiry{Question: question, ctx: testing, timers: question.History.Program.Timers()}
 	if !q.findLoop() {
 		return Result{Waits: q.nearMisses(q.closestAttempts(ctx), Untested)}
 	}

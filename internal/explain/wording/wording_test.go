@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly/eval"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"
@@ -26,7 +28,7 @@ never("two") :- version(_, 2);`
 // tell explains a tuple, as runs.Pattern reads it, at the end of a run.
 func tell(t testing.TB, run *eval.Run, violated string) *story.Story {
 	t.Helper()
-	s, err := story.Tell(t.Context(), run, runs.Pattern(t, run, violated, run.EOT()))
+	s, err := story.Tell(t.Context(), run, runs.Pattern(t, run, violated, run.EOT()), waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -152,7 +152,7 @@ func (q question) answer(t *testing.T, p *datalog.Program, nodes []string) strin
 	case "explain":
 		return g.Text(provenance.TextOptions{Depth: q.depth})
 	case "reason":
-		text, _ := g.Reason().Brief(q.lines, provenance.TextOptions{})
+		text, _ := g.Reason().Brief(q.lines, provenance.TextOptions{}, nil)
 		return text
 	}
 	list, more, unnamed := g.Reason().LostSupports(g.Roots[0], 3)

@@ -12,6 +12,9 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
+
 	"molly/eval"
 	"molly/export/wire"
 	"molly/failure"
@@ -63,7 +66,7 @@ func TestReasonNamesEveryFault(t *testing.T) {
 			}
 			for _, tuple := range f.Violated[:min(3, len(f.Violated))] {
 				for _, space := range spaces {
-					g, err := provenance.Violations(ctx, run, space, provenance.Goal{Fact: tuple.Fact})
+					g, err := cause.Explain(ctx, run, space, []provenance.Goal{{Fact: tuple.Fact}}, waits.DefaultWork)
 					if err != nil {
 						t.Fatal(err)
 					}
@@ -86,7 +89,7 @@ func TestReasonNamesEveryFault(t *testing.T) {
 }
 
 // namesAll describes any output that omits a fault of a minimal counterexample or names an extra fault.
-func namesAll(g *provenance.Graph, s failure.Scenario) string {
+func namesAll(g *cause.Explanation, s failure.Scenario) string {
 	reason := g.Reason()
 	if err := reason.Check(); err != nil {
 		return err.Error()
@@ -104,10 +107,10 @@ func namesAll(g *provenance.Graph, s failure.Scenario) string {
 		}
 		return ""
 	}
-	brief, _ := reason.Brief(12, provenance.TextOptions{})
+	brief, _ := reason.Brief(12, provenance.TextOptions{}, g.Cause.Affected())
 	for _, d := range []string{
 		differs("the reason", reason.Named()),
-		differs("the JSON", documentFaults(wire.NewGraph(g))),
+		differs("the JSON", documentFaults(wire.NewGraph(g.Graph))),
 		differs("the text", textFaults(reason.Text(provenance.TextOptions{}))),
 		differs("the brief text", textFaults(brief)),
 		differs("the lost supports", supportFaults(reason, 0)),
@@ -127,7 +130,12 @@ func supportFaults(g *provenance.Graph, limit int) (list []failure.Fault) {
 		for _, l := range lost {
 			list = append(list, textFaults(l.String())...)
 		}
-		list = append(append(list, others...), g.SeenCrashes(root)...)
+		list = append(list, others...)
+	}
+	for _, n := range g.Nodes {
+		if n.Kind == provenance.Crashed {
+			list = append(list, n.Fault)
+		}
 	}
 	return list
 }
@@ -198,7 +206,7 @@ func TestReasonSuffices(t *testing.T) {
 			if err := reason.Check(); err != nil {
 				t.Fatalf("seed %d: %v\n%s", n, err, w.source)
 			}
-			brief, _ := reason.Brief(5, provenance.TextOptions{})
+			brief, _ := reason.Brief(5, provenance.TextOptions{}, nil)
 			if bad := dangling(brief); len(bad) > 0 {
 				t.Fatalf("seed %d: %q\n%s", n, bad, brief)
 			}

@@ -55,9 +55,9 @@ func Trace(t viz.Trace, o Options) *scene.Scene {
 	}
 	for _, outcome := range t.Outcomes {
 		for _, cell := range outcome.Cells {
-			paragraph := Paragraph{"note", outcome.Name + ": " + cell.Text, c.Ink}
+			paragraph := Paragraph{"note", outcome.Name + ": " + cell.Label(), c.Ink}
 			if cell.Missing {
-				paragraph = Paragraph{"violation", c.word("Violation: ", "× ") + cell.Text, c.Bad}
+				paragraph = Paragraph{"violation", c.word("Violation: ", "× ") + cell.Label(), c.Bad}
 			}
 			out.Footer = append(out.Footer, paragraph)
 		}

@@ -6,14 +6,15 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
+
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/scenes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
-	"molly/provenance"
-	"molly/verify"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )
@@ -66,7 +67,7 @@ func (b bug) replay(t *testing.T, variant string) (*molly.Question, *molly.Execu
 
 func tell(t *testing.T, x *molly.Execution) *story.Story {
 	t.Helper()
-	return must(story.Tell(t.Context(), x.Run, x.Violated[0].Goal().Fact))
+	return must(story.Tell(t.Context(), x.Run, x.Violated[0].Goal().Fact, waits.DefaultWork))
 }
 
 func checkFits(t *testing.T, name string, s *scene.Scene) {
@@ -104,7 +105,7 @@ func TestFiguresOfBugs(t *testing.T) {
 		for kind, f := range map[string]figure.Figure{"chart": chart, "lineage": lineage, "table": figure.Table(s, column)} {
 			checkFits(t, b.name+" "+kind, f.Scene)
 		}
-		cause := must(provenance.Summarize(t.Context(), x.Run, verify.Goals(x.Violated)...)).Cause()
+		cause := must(cause.Find(t.Context(), x.Run, x.Violated[0].Goal().Fact, waits.DefaultWork)).Text()
 		heights, lines = append(heights, int(chart.H/millimetre+0.5)), append(lines, strings.Count(cause, "\n"))
 		steps = append(steps, strings.Count(cause, "\n")-strings.Count(cause, "\n "))
 		d := s.Decide(t.Context(), fixed.Run)
@@ -123,7 +124,7 @@ func TestFiguresOfBugs(t *testing.T) {
 		if volume.Reduced() && i%3 != 0 {
 			continue // the checks take much longer than the figures
 		}
-		for _, p := range must(causes.Explain(t.Context(), q, x.Scenario, 0)).Check(t.Context()) {
+		for _, p := range must(causes.Explain(t.Context(), q, x.Scenario, 0, waits.DefaultWork)).Check(t.Context()) {
 			t.Errorf("%s: %s: %s", b.name, p.Kind, p.Detail)
 		}
 	}
@@ -164,7 +165,7 @@ func BenchmarkCause(b *testing.B) {
 		x := must(replayed.Run(b.Context(), scenario))
 		b.Run(bug.name+"/cause", func(b *testing.B) {
 			for b.Loop() {
-				must(provenance.Summarize(b.Context(), x.Run, verify.Goals(x.Violated)...)).Cause()
+				must(cause.Find(b.Context(), x.Run, x.Violated[0].Goal().Fact, waits.DefaultWork)).Text()
 			}
 		})
 	}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/runs"
@@ -37,7 +39,7 @@ func runOf(t *testing.T, source, define string, eot int, faults ...string) *moll
 // outlineText returns the text of an outline's figure, after checking it against the run.
 func outlineText(t *testing.T, x *molly.Execution) (*causes.Outlined, string) {
 	t.Helper()
-	o := must(causes.Outline(t.Context(), x, nil))
+	o := must(causes.Outline(t.Context(), x, nil, waits.DefaultWork))
 	if o == nil {
 		t.Fatal("the run has no outline")
 	}

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly"
 	"molly/failure"
 	"molly/internal/dev/causes"
@@ -24,7 +26,7 @@ func explain(t *testing.T, spec string, o molly.Options, faults string) *causes.
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := must(causes.Explain(t.Context(), q, scenario, 0))
+	e := must(causes.Explain(t.Context(), q, scenario, 0, waits.DefaultWork))
 	for _, p := range e.Check(t.Context()) {
 		t.Errorf("%s: %s: %s", spec, p.Kind, p.Detail)
 	}
@@ -53,12 +55,12 @@ func TestLineageHasTheStateBehindAGuard(t *testing.T) {
 		"omit=b:z:1 omit=c:z:1 omit=u:a:1 omit=a:b:3 omit=a:c:3 crash=a@4")
 	checkText(t, visibleText(figure.Lineage(kafka.Story, column)),
 		"isr: {a,b,c} → {a}, so no lagging(x)|no insync({b,c}) → a|!leads")
-	checkText(t, kafka.Summary.Cause(), "sends insync({a,b,c})")
+	checkText(t, kafka.Cause.Text(), "sends insync({a,b,c})")
 }
 
 func TestCauseOmitsExchangesThatOnlyShareALink(t *testing.T) {
 	e := explain(t, "signup", molly.Options{EOT: new(5), EFF: new(3)}, "omit=c:s:1")
-	checkText(t, e.Summary.Cause(), "sends payment to s (lost)|other steps omitted|!photo|!address")
+	checkText(t, e.Cause.Text(), "sends payment to s (lost)|other steps omitted|!photo|!address")
 }
 
 // A livelock has the same reasons wherever its run ends.
@@ -90,11 +92,11 @@ func TestWaitsNameWhatIsMissingForGood(t *testing.T) {
 	t.Run("starved", func(t *testing.T) {
 		tier.Slow(t, "takes over a second")
 		short := explain(t, "starved", molly.Options{EOT: new(8), EFF: new(2)}, "")
-		checkText(t, short.Summary.Cause(), "because touched holds|!from c is missing")
+		checkText(t, short.Cause.Text(), "because touched holds|!from c is missing")
 	})
 	t.Run("views", func(t *testing.T) {
 		views := explain(t, "views", molly.Options{}, "")
-		checkText(t, views.Summary.Cause(), "count of tally is 2|banned(x) holds")
+		checkText(t, views.Cause.Text(), "count of tally is 2|banned(x) holds")
 		chart := visibleText(figure.Chart(views.Story, column))
 		checkText(t, chart, "no chosen|has banned|!waits not shown")
 		if n := strings.Count(chart, ": needs") + strings.Count(chart, ": has"); n > 3 {

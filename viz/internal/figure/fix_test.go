@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly"
 	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
@@ -56,7 +58,7 @@ func TestMessageOfBothRunsIsNoDifference(t *testing.T) {
 	broken := must(molly.Sources{Define: []string{"Bug=1"}}.Load(t.Context(), "testdata/small/same_message.ded"))
 	q := must(broken.Question(molly.Options{EOT: new(6), EFF: new(6)}))
 	missing := must(q.Goal(`got("r")`)).Fact
-	before := must(story.Tell(t.Context(), must(q.Run(t.Context(), nil)).Run, missing))
+	before := must(story.Tell(t.Context(), must(q.Run(t.Context(), nil)).Run, missing, waits.DefaultWork))
 	if got := links(after, after.Unlike(before)); got != "data s→r" {
 		t.Errorf("the fix adds %q", got)
 	}

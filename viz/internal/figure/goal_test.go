@@ -2,9 +2,14 @@ package figure_test
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/eval"
+	"molly/internal/explain/support"
+	"molly/verify"
 
 	"molly"
 	"molly/internal/dev/causes"
@@ -137,5 +142,27 @@ func TestUndeterminedRoutesAreStated(t *testing.T) {
 	told.Outcome.Search, told.Outcome.Routes = found, nil
 	if text := visibleText(figure.Lineage(told, column)); !strings.Contains(text, "Other routes were not determined") {
 		t.Errorf("the lineage does not state its limit:\n%s", text)
+	}
+}
+
+// A route that a concrete run contradicts is a bug in Molly, and must not look like a limit.
+func TestUnconfirmedRouteIsAnInternalError(t *testing.T) {
+	q := must(must(molly.Load(t.Context(), "delivery/redun")).Question(molly.Options{}))
+	run := must(q.Run(t.Context(), nil)).Run
+	told := must(causes.Reach(t.Context(), run, must(q.Goal(`log("b", "hello")@4`)).Matches(run)[0])).Story
+	problem := told.Outcome.Search.Problem
+	if found := must(routes.Find(t.Context(), problem)); !found.Complete || len(found.Routes) < 2 {
+		t.Fatalf("the search has %d routes, and Complete is %v", len(found.Routes), found.Complete)
+	}
+	// The symbolic evaluation precedes the first derivation, so it keeps the true goal.
+	derive, unreached := problem.Derive, must(q.Goal(`log("b", "other")@4`)).Fact
+	problem.Goal = slices.Clone(problem.Goal)
+	problem.Derive = func(kinds *routes.Classifier, run *eval.Run, goal support.Goal) routes.Derivation {
+		d := derive(kinds, run, goal)
+		goal[0] = unreached
+		return d
+	}
+	if _, err := routes.Find(t.Context(), problem); !errors.As(err, new(*verify.InternalError)) {
+		t.Errorf("got the error %v, want an internal error", err)
 	}
 }

@@ -5,8 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
+
 	"molly/internal/dev/runs"
-	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/viz/internal/figure"
 )
@@ -56,22 +58,22 @@ var families = []scaled{
 }
 
 // explainer runs a spec of the family, and returns a function that explains the run.
-func (s scaled) explainer(t testing.TB, size int) func() *provenance.Summary {
+func (s scaled) explainer(t testing.TB, size int) func() *cause.Cause {
 	source, eot := s.spec(size)
 	run := runs.Of(t, source, "a,b", eot)
 	goal := provenance.Goal{Fact: runs.Pattern(t, run, s.violated, eot)}
-	return func() *provenance.Summary { return must(provenance.Summarize(t.Context(), run, goal)) }
+	return func() *cause.Cause { return must(cause.Find(t.Context(), run, goal.Fact, waits.DefaultWork)) }
 }
 
 func TestBatchesFold(t *testing.T) {
 	summary := families[0].explainer(t, 100)()
-	cause := summary.Cause()
+	cause := summary.Text()
 	for _, want := range []string{"sends put(1), put(2) and 98 more to b", "likewise for 49 more", "outbox(2) and 48 more"} {
 		if !strings.Contains(cause, want) || strings.Count(cause, "\n") > 8 {
 			t.Errorf("want at most 8 lines with %q, got\n%s", want, cause)
 		}
 	}
-	if height := figure.Chart(story.Of(summary), column).H / millimetre; height > 70 {
+	if height := figure.Chart(summary.Story, column).H / millimetre; height > 70 {
 		t.Errorf("the chart is %.0f mm tall", height)
 	}
 }
@@ -89,8 +91,8 @@ func BenchmarkScale(b *testing.B) {
 					b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*size), "µs/item")
 				})
 			}
-			measure("cause", func() { explain().Cause() })
-			told := story.Of(explain())
+			measure("cause", func() { explain().Text() })
+			told := explain().Story
 			measure("chart", func() { figure.Chart(told, column) })
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
@@ -54,7 +56,7 @@ func explainTruth(t *testing.T, name string) *causes.Explanation {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := must(causes.Explain(t.Context(), q, scenario, 0))
+	e := must(causes.Explain(t.Context(), q, scenario, 0, waits.DefaultWork))
 	if e == nil {
 		t.Fatal("the run has no violation")
 	}
@@ -69,7 +71,7 @@ func TestExplanationsAreTrue(t *testing.T) {
 			for _, p := range e.Check(t.Context()) {
 				t.Errorf("%s: %s", p.Kind, p.Detail)
 			}
-			cause := e.Summary.Cause()
+			cause := e.Cause.Text()
 			if !strings.Contains(cause, c.cause) || (c.lacks != "" && strings.Contains(cause, c.lacks)) {
 				t.Errorf("want a cause with %q and without %q:\n%s", c.cause, c.lacks, cause)
 			}

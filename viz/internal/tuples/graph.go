@@ -1,21 +1,36 @@
-// Package tuples draws lineage in the style of the LDFI paper (Alvaro et al., SIGMOD 2015): the nodes
-// are tuples, time runs upward, and an edge is dashed if it is a message.
+// Package tuples simplifies a lineage for the style of the LDFI paper (Alvaro et al., SIGMOD 2015), whose
+// nodes are tuples. It merges rounds and replicas, and drops implied edges.
 package tuples
 
 import (
 	"fmt"
 	"slices"
+
+	"molly/viz"
 )
 
-// Graph is the input of Draw.
+// Graph is a lineage of tuples.
 type Graph struct {
-	Title string
 	Nodes []Node
 	Edges []Edge
-	Lanes []string // if not nil, each of these places gets a column
-	// Support names the strong nodes and edges, and Falsifier is the formula that removes them.
-	Support, Falsifier string
-	Remark             string
+}
+
+// AddTo returns a drawable graph with the captions of out, which has no nodes yet.
+func (g *Graph) AddTo(out viz.Graph) viz.Graph {
+	for i, n := range g.Nodes {
+		out.Nodes = append(out.Nodes, viz.GraphNode{
+			Label: n.label(), Title: n.label(), Place: n.Place, Time: n.Time, Cut: n.Lost, Strong: n.Strong, Note: n.Note,
+		})
+		if n.Root {
+			out.Roots = append(out.Roots, i)
+		}
+	}
+	for _, e := range g.Edges {
+		from := &out.Nodes[e.From]
+		from.Children = append(from.Children, e.To)
+		from.Edges = append(from.Edges, viz.GraphEdge{Message: e.Message, Strong: e.Strong, Fault: e.Fault})
+	}
+	return out
 }
 
 // Node is a tuple that holds from Time to Until, or the corresponding tuples of several replicas.
@@ -64,7 +79,7 @@ func (g *Graph) Connect(e Edge) {
 // Small reports whether a graph is readable with a box for every tuple and round.
 func (g *Graph) Small() bool {
 	const smallLayers, smallNodes = 8, 16
-	layers, _ := g.layers()
+	layers := g.layers()
 	return len(g.Nodes) <= smallNodes && slices.Max(layers) < smallLayers
 }
 
@@ -100,8 +115,7 @@ func (g *Graph) premises() [][]Edge {
 }
 
 // layers puts later tuples above earlier ones, and a tuple above its premises of the same round.
-// It also returns the time of each layer.
-func (g *Graph) layers() (layerOf, times []int) {
+func (g *Graph) layers() (layerOf []int) {
 	users := make([][]int, len(g.Nodes))
 	for _, e := range g.Edges {
 		if g.Nodes[e.From].Time == g.Nodes[e.To].Time {
@@ -122,6 +136,7 @@ func (g *Graph) layers() (layerOf, times []int) {
 	for i, n := range g.Nodes {
 		deepest[n.Time] = max(deepest[n.Time], visit(i))
 	}
+	var times []int // by layer
 	for time, d := range deepest {
 		times = append(times, slices.Repeat([]int{time}, d+1)...)
 	}
@@ -130,5 +145,5 @@ func (g *Graph) layers() (layerOf, times []int) {
 	for i, n := range g.Nodes {
 		layerOf = append(layerOf, slices.Index(times, n.Time)+depth[i])
 	}
-	return layerOf, times
+	return layerOf
 }

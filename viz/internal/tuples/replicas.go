@@ -43,7 +43,7 @@ func (g *Graph) MergeReplicas(least int, format Format) {
 
 // replicas returns the first node of each node's class, by partition refinement.
 func (g *Graph) replicas() []int {
-	layers, _ := g.layers()
+	layers := g.layers()
 	class := g.partition(func(i int) string {
 		n := g.Nodes[i]
 		if n.Note != "" { // a note is about one node

@@ -6,6 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"molly/viz"
+	"molly/viz/lineage"
+
 	"molly/viz/scene"
 )
 
@@ -108,7 +111,8 @@ func TestLongNamesFitUnbroken(t *testing.T) {
 	for _, node := range []string{"a", "b", "c", "d"} {
 		paths = append(paths, "done e 2 < "+name+" "+node+" 1")
 	}
-	picture, _ := Draw(graphOf(paths...), scene.Style{Width: width})
+	g := graphOf(paths...)
+	picture, _ := lineage.DrawTuples(g.AddTo(viz.Graph{}), lineage.Options{Style: scene.Style{Width: width}})
 	whole := 0
 	for _, it := range picture.Items {
 		for _, shape := range it.Shapes {

@@ -1,4 +1,4 @@
-package provenance
+package cause
 
 import (
 	"fmt"
@@ -6,13 +6,23 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/waits"
+	"molly/provenance"
+
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
 )
 
+// instance is a program with its nodes and failure model.
+type instance struct {
+	source string
+	nodes  []string
+	spec   failure.Spec
+}
+
 // violation explains a violated tuple under some faults.
-func (i instance) violation(t *testing.T, tuple string, faults ...failure.Fault) *Graph {
+func (i instance) violation(t *testing.T, tuple string, faults ...failure.Fault) *Explanation {
 	t.Helper()
 	parsed, diagnostics := dedalus.ParseString("case.ded", i.source)
 	if diagnostics.HasErrors() {
@@ -34,11 +44,11 @@ func (i instance) violation(t *testing.T, tuple string, faults ...failure.Fault)
 	if err != nil {
 		t.Fatal(err)
 	}
-	goal, err := ParseGoal(run.Program(), i.spec.EOT, tuple)
+	goal, err := provenance.ParseGoal(run.Program(), i.spec.EOT, tuple)
 	if err != nil {
 		t.Fatal(err)
 	}
-	g, err := Violations(t.Context(), run, space, goal)
+	g, err := Explain(t.Context(), run, space, []provenance.Goal{goal}, waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +65,7 @@ func wantText(t *testing.T, text string, parts ...string) {
 }
 
 // The loss also lowers the count, but the rule would fire with either count.
-func TestSummaryPlacesLossWhereItMatters(t *testing.T) {
+func TestCausePlacesLossWhereItMatters(t *testing.T) {
 	s := instance{`want("p")@1;
 set(S, C)@async :- want(C), member(C, S), S != C;
 ok(C, S)@async :- set(S, C);
@@ -64,15 +74,14 @@ locked(S) :- set(S, _);
 locked(S)@next :- locked(S);
 free(S) :- now(S, _), notin locked(S);
 never(C) :- oks(C, K), K >= 1, free("x");`, []string{"p", "x", "y"}, failure.Spec{EOT: 4, EFF: 2},
-	}.violation(t, `never("p")@3`, failure.Omit("p", "x", 1), failure.Omit("y", "x", 1)).Summary
+	}.violation(t, `never("p")@3`, failure.Omit("p", "x", 1), failure.Omit("y", "x", 1)).Cause
 	wantText(t, s.DescribeConflict(), `oks("p", 1) and free("x") [case.ded:8]`)
-	wantText(t, s.Timeline(20), `set("x", "p") to x is lost [case.ded:2] ⇒ no locked("x")@2 ⇒ free("x")@3`,
+	wantText(t, s.Timeline(), `set("x", "p") to x is lost [case.ded:2] ⇒ no locked("x")@2 ⇒ free("x")@3`,
 		"also occurs without O(y,x,1).")
-	wantText(t, s.Timeline(1), "is lost", `! oks("p", 1)`, "steps omitted")
 }
 
 // The shortest path to the outage goes through name, which survives it.
-func TestSummaryNamesErasedState(t *testing.T) {
+func TestCauseNamesErasedState(t *testing.T) {
 	g := instance{`stable name;
 name("a", "n")@1;
 name(N, X)@next :- name(N, X);
@@ -82,13 +91,13 @@ read("a")@24;
 never(N) :- read(N), name(N, _), notin data(N, _);`,
 		[]string{"a"}, failure.Spec{EOT: 24, EFF: 4, Crashes: 1, Restarts: 1},
 	}.violation(t, `never("a")`, failure.OutageOf("a", 2, 3))
-	wantText(t, g.Summary.Timeline(20), `restarts at 3 without data("a", 2), data("a", 1) (not stable)`)
-	tree, _ := g.Reason().Brief(40, TextOptions{})
+	wantText(t, g.Cause.Timeline(), `restarts at 3 without data("a", 2), data("a", 1) (not stable)`)
+	tree, _ := g.Reason().Brief(40, provenance.TextOptions{}, g.Cause.Affected())
 	wantText(t, tree, `data("a", 2)@2 does not hold`, "a is down at 2")
 
 	var changes []string
-	for _, c := range g.Summary.Changes() {
-		changes = append(changes, fmt.Sprintln(c.Node, c.Time, g.Summary.tuple(c.Tuple), c.Lost, c.Missing, c.Conflicting))
+	for _, c := range g.Cause.Changes() {
+		changes = append(changes, fmt.Sprintln(c.Node, c.Time, g.Cause.tuple(c.Tuple), c.Lost, c.Missing, c.Conflicting))
 	}
 	if want := []string{
 		"a 2 data(\"a\", 1) true false true\n", "a 24 read(\"a\") false false true\n",
@@ -98,7 +107,7 @@ never(N) :- read(N), name(N, _), notin data(N, _);`,
 	}
 }
 
-func TestSummaryNotesSharedFIFORound(t *testing.T) {
+func TestCauseNotesSharedFIFORound(t *testing.T) {
 	for _, c := range []struct {
 		fifo  bool
 		delay int
@@ -108,7 +117,7 @@ msg(M, X)@async :- put(_N, M, X);
 done(N, X)@next :- msg(N, X);
 never(N) :- msg(N, 2), notin done(N, 1);`,
 			[]string{"a", "b"}, failure.Spec{EOT: 5, EFF: 4, Delay: 2, FIFO: c.fifo},
-		}.violation(t, fmt.Sprintf(`never("b")@%d`, 2+c.delay), failure.LateBy("a", "b", 1, c.delay)).Summary.Timeline(20)
+		}.violation(t, fmt.Sprintf(`never("b")@%d`, 2+c.delay), failure.LateBy("a", "b", 1, c.delay)).Cause.Timeline()
 		note := fmt.Sprintf(`msg("b", 1), sent at 1, and msg("b", 2), sent at 2, both arrive at %d`, 2+c.delay)
 		if strings.Contains(text, note) != c.fifo {
 			t.Errorf("%+v:\n%s", c, text)
@@ -116,19 +125,7 @@ never(N) :- msg(N, 2), notin done(N, 1);`,
 	}
 }
 
-func TestElidedTuplesAreNotCalledImpossible(t *testing.T) {
-	reason := instance{`peer("b", "a")@1..;
-vote(M, T)@async :- peer(N, M), now(N, T);
-vote(N, T)@next :- leader(N, T);
-leader(N, T) :- vote(N, T);
-pre("x") :- peer(_, _);
-post("x") :- leader(_, _);`, []string{"a", "b"}, failure.Spec{EOT: 16, Crashes: 1},
-	}.why(t, `post("x")`, failure.CrashAt("b", 1)).Reason()
-	text, _ := reason.Brief(40, TextOptions{})
-	wantText(t, text, `leader("a", 1)@16 does not hold …`)
-}
-
-func TestSummaryHidesGeneratedRelations(t *testing.T) {
+func TestCauseHidesGeneratedRelations(t *testing.T) {
 	for _, timing := range []string{"", "@next"} {
 		i := instance{`persistent kv(N, K, V) key(N, K);
 ghost acked;
@@ -142,7 +139,7 @@ never(K) :- acked(S, K, 2), notin kv(S, K, 2);`,
 			failure.LateBy("a", "s", 1, 2): `loses kv("s", "k", 2): replaced by kv("s", "k", 1)`,
 			failure.OutageOf("s", 5, 6):    `without kv("s", "k", 2) (not stable)`,
 		} {
-			text := i.violation(t, `never("k")`, fault).Summary.Timeline(20)
+			text := i.violation(t, `never("k")`, fault).Cause.Timeline()
 			wantText(t, text, want, `kv("s", "k", 2)`+timing+` `, `:- set("s", "k", 2) [case.ded:5`)
 			if strings.Contains(text, "kv.") {
 				t.Errorf("a generated name is visible:\n%s", text)
@@ -151,7 +148,7 @@ never(K) :- acked(S, K, 2), notin kv(S, K, 2);`,
 	}
 }
 
-func TestSummaryShowsWriteErasedByOutage(t *testing.T) {
+func TestCauseShowsWriteErasedByOutage(t *testing.T) {
 	for _, value := range []string{"T", "max<T>"} {
 		for _, down := range []int{3, 4} {
 			text := instance{`persistent high(N, T) key(N);
@@ -160,13 +157,13 @@ write("s", 2)@2; write("s", 1)@6;
 accept(S, T) :- write(S, T), high(S, H), T >= H, T > 0;
 high(S, ` + value + `)@next :- accept(S, T);
 never(S) :- accept(S, 1);`, []string{"s"}, failure.Spec{EOT: 6, EFF: 5, Crashes: 1, Restarts: 1},
-			}.violation(t, `never("s")`, failure.OutageOf("s", down, 5)).Summary.Timeline(20)
+			}.violation(t, `never("s")`, failure.OutageOf("s", down, 5)).Cause.Timeline()
 			wantText(t, text, `high("s", 2) (not stable)`, `high("s", 2)@next`, `1 >= 0 [case.ded:4]`)
 		}
 	}
 }
 
-func TestSummaryShowsOverwrittenValue(t *testing.T) {
+func TestCauseShowsOverwrittenValue(t *testing.T) {
 	for _, persistence := range []string{
 		"persistent val(N, V) key(N);", "val(N, V)@next :- val(N, V), notin put(N, _);",
 	} {
@@ -174,22 +171,22 @@ func TestSummaryShowsOverwrittenValue(t *testing.T) {
 put("x", 2)@1; put("x", 1)@3; get("x")@5;
 val(N, V)@next :- put(N, V);
 never(N) :- get(N), val(N, 1);`, []string{"x"}, failure.Spec{EOT: 5},
-		}.violation(t, `never("x")`).Summary.Timeline(20)
+		}.violation(t, `never("x")`).Cause.Timeline()
 		wantText(t, text, `val("x", 2)@next :- put("x", 2)`, `val("x", 1)@next (replaces val("x", 2))`)
 	}
 }
 
-func TestSummaryExplainsAbsentGuard(t *testing.T) {
+func TestCauseExplainsAbsentGuard(t *testing.T) {
 	text := instance{`busy(N) :- load(N, K), K > 5;
 load("x", 5)@2;
 admit(N) :- load(N, _), notin busy(N);
 never(N) :- admit(N);`, []string{"x"}, failure.Spec{EOT: 3},
-	}.violation(t, `never("x")@2`).Summary.Timeline(20)
+	}.violation(t, `never("x")@2`).Cause.Timeline()
 	wantText(t, text, `cannot derive busy("x"): needs 5 > 5 [case.ded:1]`)
 }
 
 // The retry rule is in the lineage of neither the faulty nor the fault-free run.
-func TestSummaryShowsFailedRecovery(t *testing.T) {
+func TestCauseShowsFailedRecovery(t *testing.T) {
 	s := instance{`vote("b", N)@async :- retry(N, K), K > 5;
 start("a")@1; start("b")@1; retry("a", 1)@2; check("b")@4;
 vote("b", N)@async :- start(N);
@@ -198,7 +195,7 @@ votes(N, count<M>) :- vote(N, M);
 won(N) :- votes(N, K), K > 1;
 won(N)@next :- won(N);
 never(N) :- check(N), notin won(N);`, []string{"a", "b"}, failure.Spec{EOT: 4, EFF: 2},
-	}.violation(t, `never("b")@4`, failure.Omit("a", "b", 1)).Summary
-	wantText(t, s.Cause(), `is given retry(1); cannot send vote to b because retry (1) > 5 is false`,
+	}.violation(t, `never("b")@4`, failure.Omit("a", "b", 1)).Cause
+	wantText(t, s.Text(), `is given retry(1); cannot send vote to b because retry (1) > 5 is false`,
 		`cannot store won because the count of vote is 1 and must be more than 1`)
 }

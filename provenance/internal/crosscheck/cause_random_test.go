@@ -9,6 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/explain/cause"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/waits"
+
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
@@ -21,10 +25,10 @@ func holdsIn(run *eval.Run, f datalog.Fact) bool {
 	return len(provenance.Goal{Fact: f}.Matches(run)) > 0
 }
 
-// Every statement of a summary is true of the run, every effect disappears with its fault, and
+// Every statement of a cause is true of the run, every effect disappears with its fault, and
 // every fault is either placed or redundant.
-func TestSummariesAreTrue(t *testing.T) {
-	kinds := map[provenance.StepKind]int{}
+func TestCausesAreTrue(t *testing.T) {
+	kinds := map[cause.Action]int{}
 	for i := range volume.Tiered(6, 60, 1500) {
 		n := *seed + uint64(i)
 		w, scenarios := newWideWorld(t, n, randprog.Options{})
@@ -40,37 +44,37 @@ func TestSummariesAreTrue(t *testing.T) {
 					continue
 				}
 				tried++
-				s, err := provenance.Summarize(t.Context(), run, goal)
+				s, err := cause.Find(t.Context(), run, goal.Fact, waits.DefaultWork)
 				if err != nil {
 					t.Fatal(err)
 				}
-				errs := w.summaryErrors(t, run, s)
-				if again, _ := provenance.Summarize(t.Context(), run, goal); fullText(s) != fullText(again) {
+				errs := w.causeErrors(t, run, s)
+				if again, _ := cause.Find(t.Context(), run, goal.Fact, waits.DefaultWork); fullText(s) != fullText(again) {
 					errs = append(errs, "not deterministic")
 				}
-				if text := s.DescribeConflict() + "\n" + s.Timeline(12) + s.Cause(); len(errs) > 0 {
+				if text := s.DescribeConflict() + "\n" + s.Timeline() + s.Text(); len(errs) > 0 {
 					t.Fatalf("seed %d, %v, %v: %q\n%s\n%s", n, w.spec, sc, errs, text, w.source)
 				}
-				for _, step := range s.Steps {
-					kinds[step.Kind]++
+				for _, step := range s.Rows {
+					kinds[step.Action]++
 				}
 			}
 		}
 	}
 	if want := volume.Tiered(8, 11, 11); len(kinds) < want {
-		t.Errorf("Summarize returned %d kinds of steps, want at least %d: %v", len(kinds), want, kinds)
+		t.Errorf("Find returned %d kinds of steps, want at least %d: %v", len(kinds), want, kinds)
 	}
 }
 
-func fullText(s *provenance.Summary) string {
-	text := s.Cause() + s.Timeline(len(s.Steps)+10)
-	for _, step := range s.Steps {
-		text += fmt.Sprintln(step.Rank, step.Causes, step.Effects)
+func fullText(s *cause.Cause) string {
+	text := s.Text() + s.Timeline()
+	for _, step := range s.Rows {
+		text += fmt.Sprintln(step.Rank, s.Effects(step))
 	}
 	return text
 }
 
-func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary) (errs []string) {
+func (w *world) causeErrors(t *testing.T, run *eval.Run, s *cause.Cause) (errs []string) {
 	expect := func(what string, in *eval.Run, f datalog.Fact, holds bool) {
 		if holdsIn(in, f) != holds {
 			errs = append(errs, fmt.Sprintf("%s: %s under %v", what, w.program.FormatFact(f), in.Scenario))
@@ -83,64 +87,30 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 		c.Tuple.Time = c.Time
 		expect("change", run, c.Tuple, !c.Lost && !c.Missing)
 	}
-	// Even the smallest outline has every fault and input, and no outline has a false statement.
-	for _, size := range []int{1, 100} {
-		told := slices.Clone(s.Redundant)
-		moments := s.Outline(provenance.OutlineOptions{Lines: size, Tuples: 2 * size, Width: 100}).Moments
-		for _, m := range moments {
-			for _, c := range m.Clauses {
-				for _, claim := range c.Claims {
-					expect(c.Text, run, claim.Fact, claim.Holds)
-				}
-				told = append(told, c.Faults...)
-				if len(c.Effects) == 1 && len(c.Faults) <= 1 && len(s.Redundant) == 0 {
-					without := w.run(t, slices.DeleteFunc(slices.Clone(run.Scenario), func(f failure.Fault) bool {
-						return f == c.Step.Input || slices.Contains(c.Faults, f)
-					}))
-					expect(c.Text, without, c.Effects[0].Fact, !c.Effects[0].Holds)
-				}
-			}
-			for _, l := range m.Links {
-				if moments[l.Moment].Time > m.Time {
-					errs = append(errs, fmt.Sprintf("time %d depends on time %d", m.Time, moments[l.Moment].Time))
-				}
-			}
-		}
-		for _, f := range run.Scenario {
-			shown := slices.Contains(told, f)
-			if f.Kind == failure.Input {
-				shown = strings.Contains(expandSets(withoutValueNames(s.Cause())), shortTuple(f.Node))
-			}
-			if !shown {
-				errs = append(errs, fmt.Sprintf("%v is not in the outline", f))
-			}
+	for _, f := range run.Scenario.Of(failure.Input) {
+		if !strings.Contains(expandSets(withoutValueNames(s.Text())), shortTuple(f.Node)) {
+			errs = append(errs, fmt.Sprintf("%v is not in the cause", f))
 		}
 	}
-	placed := slices.Clone(s.Redundant)
-	for _, step := range s.Steps {
-		switch step.Kind {
-		case provenance.StepInput:
+	placed := slices.Clone(s.Story.Redundant)
+	for _, step := range s.Rows {
+		switch step.Action {
+		case cause.Input:
 			if _, down := run.Scenario.OutageAt(step.Node, step.Time); !down {
 				expect("supplied", run, step.Tuple, true)
 			}
-		case provenance.StepFact, provenance.StepDerived, provenance.StepKept,
-			provenance.StepOld, provenance.StepIgnored:
+		case cause.Fact, cause.Derived, cause.Kept,
+			cause.Old, cause.Ignored:
 			expect("gained", run, step.Tuple, true)
-		case provenance.StepBlocked:
+		case cause.Blocked:
 			expect("blocked", run, step.Tuple, false)
-			for _, time := range step.Repeats {
-				again := step.Tuple
-				again.Time += time - step.Time
-				expect("blocked again", run, again, false)
-			}
-		case provenance.StepDiscarded, provenance.StepMissing:
-			expect(string(step.Kind), run, step.Tuple, false)
-		case provenance.StepExpired:
+		case cause.Discarded, cause.Missing:
+			expect(string(step.Action), run, step.Tuple, false)
+		case cause.Expired:
 			expect("expired", run, step.Tuple, false)
-			step.Tuple.Time--
-			expect("before expiry", run, step.Tuple, true)
-		case provenance.StepSent, provenance.StepLost, provenance.StepDelayed, provenance.StepDuplicated:
-			if step.Kind == provenance.StepSent && !w.program.Rule(step.Rule).Aggregates() {
+			expect("before expiry", run, facts.At(step.Tuple, step.Tuple.Time-1), true)
+		case cause.Sent, cause.Lost, cause.Delayed, cause.Duplicated:
+			if step.Action == cause.Sent && !step.Rule.Aggregates() {
 				expect("received", run, step.Tuple, true)
 			}
 			if !slices.ContainsFunc(run.Messages(), func(m eval.Message) bool {
@@ -149,7 +119,7 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 				errs = append(errs, "never sent: "+w.program.FormatFact(step.Tuple))
 			}
 		}
-		if old := step.Replaces; old != nil {
+		if old := step.Change().Old; old != nil {
 			expect("before the write", run, *old, true)
 			expect("replaced", run, datalog.Fact{Relation: old.Relation, Args: old.Args, Time: step.Tuple.Time}, false)
 		}
@@ -158,16 +128,15 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 				errs = append(errs, "stable but erased: "+w.program.FormatFact(f))
 			}
 		}
-		faults := append(slices.Clone(step.Faults), step.Input)
-		placed = append(placed, faults...)
-		if len(step.Effects) == 0 {
+		placed = append(placed, step.Faults...)
+		if len(s.Effects(step)) == 0 {
 			continue
 		}
 		without := w.run(t, slices.DeleteFunc(slices.Clone(run.Scenario),
-			func(f failure.Fault) bool { return f == faults[0] }))
-		for _, c := range step.Effects {
+			func(f failure.Fault) bool { return f == step.Origin() }))
+		for _, c := range s.Effects(step) {
 			expect("effect", run, c.Fact, c.Holds)
-			if len(s.Redundant) == 0 {
+			if len(s.Story.Redundant) == 0 {
 				expect("effect without the fault", without, c.Fact, !c.Holds)
 			}
 		}
@@ -203,7 +172,7 @@ func TestImpossibleTuplesAreImpossible(t *testing.T) {
 		}
 		text, reason := g.Text(provenance.TextOptions{}), g.Reason()
 		for _, lines := range []int{5, 20, 30, 45, 1000} {
-			brief, _ := reason.Brief(lines, provenance.TextOptions{})
+			brief, _ := reason.Brief(lines, provenance.TextOptions{}, nil)
 			text += brief
 		}
 		for line := range strings.Lines(text) {
