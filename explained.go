@@ -41,7 +41,7 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 		return why, nil
 	}
 	// The cause keeps this context for its outline, so only the limit or the parent may end it.
-	limited, _ := meter.WithLimit(ctx, decide.CauseWork(q.searchEffort()))
+	limited, _ := meter.WithLimit(ctx, decide.CauseWork(q.effort))
 	// Relations that only the invariant reads are derived before EOT only by q.Run, so prefer its
 	// result. It can fail on a size limit that the search stayed within.
 	run := why.Run
@@ -58,16 +58,8 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	return why, err
 }
 
-// searchEffort returns the effort of the search that has found q's counterexample.
-func (q *Question) searchEffort() int {
-	if q.Choice != nil {
-		return q.Choice.Effort
-	}
-	return q.effort
-}
-
 // rerunWork returns the share of the search's effort for the tests of a stuck run.
-func (q *Question) rerunWork() meter.Work { return decide.WaitsWork(q.searchEffort()) }
+func (q *Question) rerunWork() meter.Work { return decide.WaitsWork(q.effort) }
 
 // label gives the outline of a cause, which may be nil, the labels that the spec stores.
 func (q *Question) label(ctx context.Context, c *cause.Cause) {

@@ -80,12 +80,20 @@ func (d *diagram) layeredFor(settings []setting) *scene.Scene {
 }
 
 // room is the width available for the graph.
-func (d *diagram) room() float64 { return d.Width - d.margin() - 1.2*d.size }
+func (d *diagram) room() float64 { return d.Width - d.margin() - d.border() }
+
+// border is the space right of the graph, and around the time axis.
+func (d *diagram) border() float64 {
+	if d.tuplesOnly {
+		return 0.6 * d.size
+	}
+	return 1.2 * d.size
+}
 
 // margin is the width of the time axis, left of the graph.
 func (d *diagram) margin() float64 {
 	if d.Width > 0 {
-		return max(d.face.Width("time", d.small(), false), d.face.Width("000", d.small(), false)) + 1.2*d.size
+		return max(d.face.Width("time", d.small(), false), d.face.Width("000", d.small(), false)) + d.border()
 	}
-	return d.face.Width("time 00", d.size, false) + 1.2*d.size
+	return d.face.Width("time 00", d.size, false) + d.border()
 }

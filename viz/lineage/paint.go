@@ -19,7 +19,7 @@ func (d *diagram) paint() *scene.Scene {
 		top += 1.8 * d.size
 	}
 	s := &scene.Scene{Title: d.Title, Face: d.face}
-	s.W = margin + d.layout.W + 1.2*d.size
+	s.W = margin + d.layout.W + d.border()
 	notes := d.notes()
 	if d.Width > 0 {
 		margin += max(d.Width-s.W, 0) / 2
@@ -138,9 +138,9 @@ func (d *diagram) bandItems(margin, width float64) []scene.Item {
 		}
 		var shapes []scene.Shape
 		if i%2 == 0 {
-			shapes = append(shapes, scene.Rectangle(scene.Box{X0: -margin + 0.4*d.size, Y0: low, X1: width - margin - 0.4*d.size, Y1: high}, 0).Filled(d.palette.Band))
+			shapes = append(shapes, scene.Rectangle(scene.Box{X0: -margin + d.border()/3, Y0: low, X1: width - margin - d.border()/3, Y1: high}, 0).Filled(d.palette.Band))
 		}
-		at := scene.Point{X: -0.9 * d.size, Y: (d.layout.Layers[b.first].Low+d.layout.Layers[b.first].High)/2 + 0.3*d.size}
+		at := scene.Point{X: -0.75 * d.border(), Y: (d.layout.Layers[b.first].Low+d.layout.Layers[b.first].High)/2 + 0.3*d.size}
 		switch {
 		case word == "":
 		case d.Width > 0:

@@ -109,7 +109,7 @@ func (d *diagram) lossItems() (items []scene.Item) {
 				Anchor: anchor, Size: d.small(), Colour: d.palette.Lost,
 			}
 			b := label.Box(d.face)
-			if b.X0 > -0.5*d.size && b.X1 < d.layout.W+0.6*d.size && !slices.ContainsFunc(taken, b.Overlaps) {
+			if b.X0 > -0.5*d.size && b.X1 < d.layout.W+d.border() && !slices.ContainsFunc(taken, b.Overlaps) {
 				taken, item.Shapes = append(taken, b), append(item.Shapes, scene.Rectangle(b, 1).Filled(scene.White), label)
 				break
 			}
