@@ -250,7 +250,7 @@ func TestOutputFitsSchema(t *testing.T) {
 		Scenarios: "1", Combinations: "1", JudgedAt: "every time", MinimalUntil: 7, Warnings: []wire.Diagnostic{},
 		Fragile: fragile, AlsoCovered: []string{"any number of pauses"}, CounterLimits: []string{"MaxTerm=4"},
 		Against: &wire.Against{Spec: "fixed.ded", EOT: 8, DelayedUntil: 6, Inapplicable: "no such input", Undecided: "timed out", Violated: "never()", Bug: []string{"stores p(1)"}, On: []string{"q(1)"}},
-		Cause:   &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}, Omitted: 1},
+		Cause:   &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}},
 	})
 	small := &wire.ProvedScope{Caps: "term=2", Roles: []string{"client=c1"}, Recovery: 4}
 	limit := &wire.CauseLimit{Guard: "T < MaxTerm", Position: &wire.Position{}, Constant: "MaxTerm"}
