@@ -56,8 +56,3 @@ func (b *builder) find(pattern datalog.Fact) []eval.FactID {
 func atomAt(a *datalog.Atom, vars []datalog.Value, now int) datalog.Fact {
 	return datalog.Fact{Relation: a.Relation, Args: eval.Pattern(a, vars), Time: readTime(a, now)}
 }
-
-func atTime(f datalog.Fact, time int) datalog.Fact {
-	f.Time = time
-	return f
-}

@@ -16,7 +16,6 @@ import (
 type narrator struct {
 	prose   Prose
 	shown   map[*story.Step]bool // the steps of all moments
-	effect  story.Claim          // the last effect of a fault that the text has
 	moment  *story.Moment
 	phrases []Phrase
 	ignored map[*story.Step]bool  // the messages and Handles that the moment ignores
@@ -179,14 +178,12 @@ func (n *narrator) act(steps []*story.Step) {
 				s.Faults[0].Kind == failure.Crash {
 				p.Text += " before its messages leave"
 			}
-			n.addEffect(&p, group)
 		}
 		if s.Kind == story.Input || (s.Kind == story.Fault && s.Tuple.Args != nil) {
 			n.supply[timeless(s.Tuple)] = len(n.phrases)
 		}
 		n.add(p)
-		// With consequences, the phrase of the fault already names the tuple that the node lacks.
-		if s.Kind == story.Fault && s.Faults[0].Kind == failure.Outage && !n.prose.Consequences {
+		if s.Kind == story.Fault && s.Faults[0].Kind == failure.Outage {
 			n.missed(s.Faults[0])
 		}
 		if s.Refusal().Underway != nil {

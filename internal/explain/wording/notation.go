@@ -14,8 +14,6 @@ import (
 // tuple writes a tuple in the text about a node.
 func (p Prose) tuple(f datalog.Fact, node string) string {
 	switch {
-	case !p.Short && p.Format != nil:
-		return p.mark + p.Format(f, node) + p.mark
 	case !p.Short:
 		return p.mark + datalog.FormatTuple(p.name(f.Relation), f.Args) + p.mark
 	case f.Args[0] != datalog.String(node):

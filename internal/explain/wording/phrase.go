@@ -17,7 +17,6 @@ type Phrase struct {
 	Received []*story.Step // the messages whose receipt it describes
 	Faults   []failure.Fault
 	Claims   []story.Claim // the tuples that it states to be present or absent
-	Effects  []story.Claim // those that it attributes to its faults
 
 	// Text begins with verb and object, if other phrases can share all of it but that object.
 	verb, object string

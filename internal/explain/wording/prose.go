@@ -15,10 +15,6 @@ import (
 // Prose describes steps in sentences, for the cause text. [Labeler] is its counterpart for figures.
 type Prose struct {
 	*story.Story
-	// Format, if not nil, writes a tuple in the text about a node. The default is Dedalus syntax.
-	Format func(f datalog.Fact, node string) string
-	// Consequences adds to each fault the tuple that a node lacks because of it.
-	Consequences bool
 	// Short selects the notation of figures, in place of Format. It leaves out what a line implies.
 	Short bool
 
