@@ -15,7 +15,6 @@ import (
 // narrator writes the phrases of moments.
 type narrator struct {
 	prose   Prose
-	shown   map[*story.Step]bool // the steps of all moments
 	moment  *story.Moment
 	phrases []Phrase
 	ignored map[*story.Step]bool  // the messages and Handles that the moment ignores
@@ -25,12 +24,7 @@ type narrator struct {
 
 // Phrases describes each of some moments.
 func (p Prose) Phrases(moments []*story.Moment) (list [][]Phrase) {
-	n := &narrator{prose: p, shown: map[*story.Step]bool{}}
-	for _, m := range moments {
-		for _, s := range m.Steps {
-			n.shown[s] = true
-		}
-	}
+	n := &narrator{prose: p}
 	for _, m := range moments {
 		list = append(list, n.narrate(m))
 	}
