@@ -6,14 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/base/meter"
-	"molly/internal/explain/waits"
-
 	"molly/export/text"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/internal/explain/wording"
 	"molly/internal/spec/offered"
 	"molly/viz/view"

@@ -6,9 +6,6 @@ import (
 	"errors"
 	"fmt"
 
-	"molly/internal/explain/cause"
-	"molly/internal/explain/waits"
-
 	"molly/dedalus/rewrite"
 	"molly/eval"
 	"molly/export/asp"
@@ -16,7 +13,9 @@ import (
 	"molly/export/text"
 	"molly/internal/decide"
 	"molly/internal/doubt"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
+	"molly/internal/explain/waits"
 	"molly/internal/spec/edition"
 	"molly/provenance"
 	"molly/sweep"

@@ -4,11 +4,10 @@ import (
 	"context"
 	"errors"
 
-	"molly/internal/explain/cause"
-
 	"molly/export/text"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
 	"molly/provenance"
 	"molly/verify"

@@ -10,10 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/cause"
-	"molly/internal/explain/story"
-	"molly/internal/explain/waits"
-
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
@@ -21,6 +17,9 @@ import (
 	"molly/internal/dev/corpus"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
+	"molly/internal/explain/cause"
+	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/provenance"
 )
 

@@ -40,6 +40,4 @@
 //
 // The package neither parses programs nor draws diagrams. Package internal/explain/cause lists the steps
 // of a run up to its violation.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package provenance

@@ -11,8 +11,6 @@
 //
 // The candidates come from a fixed seed and the answers are exact, so the result does not depend on
 // which models the solver returns.
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package satsweep
 
 import (
@@ -53,12 +51,6 @@ func New(c *circuit.Circuit, spec failure.Spec, nodes []string, ask Question) *S
 // Complete reports, after Simulate, whether all admissible scenarios are simulated. If so, every
 // result of Candidate is constant and no solver is needed.
 func (s *Sweeper) Complete() bool { return s.complete }
-
-// Simulate evaluates the circuit's new nodes under the sampled scenarios.
-func (s *Sweeper) Simulate() { _ = s.simulate(context.Background()) }
-
-// SimulateContext is [Sweeper.Simulate] with cancellation. After an error the sweeper is unusable.
-func (s *Sweeper) SimulateContext(ctx context.Context) error { return s.simulate(ctx) }
 
 // Candidate returns l or its complement, whichever is false in all sampled scenarios. It reports
 // false if neither is.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"molly/internal/explain/cause"
-
 	"molly/provenance"
 	"molly/verify"
 )

@@ -6,13 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/explain/cause"
-
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
 	"molly/provenance"
 	"molly/verify"

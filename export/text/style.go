@@ -3,9 +3,8 @@ package text
 import (
 	"cmp"
 
-	"molly/internal/explain/cause"
-
 	"molly/failure"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/outline"
 	"molly/internal/explain/wording"
 	"molly/internal/front/render/ansi"

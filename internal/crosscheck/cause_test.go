@@ -10,8 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly"
 	"molly/datalog"
 	"molly/failure"
@@ -19,6 +17,7 @@ import (
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/protocols"
 	"molly/viz/lineage"
 	"molly/viz/scene"

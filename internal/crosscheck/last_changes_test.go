@@ -5,12 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/explain/outline"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 )
 
 const (

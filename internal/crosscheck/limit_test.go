@@ -4,11 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/cause"
-	"molly/internal/explain/waits"
-
 	"molly/export/wire"
 	"molly/internal/dev/runs"
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
 )
 
 // In each spec, c is pending until s grants one of its numbered requests.

@@ -4,11 +4,10 @@ import (
 	"fmt"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly/internal/decide"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/verify"
 )
 

@@ -7,12 +7,11 @@ import (
 	"maps"
 	"slices"
 
-	"molly/internal/explain/cause"
-	"molly/internal/explain/waits"
-
 	"molly/dedalus"
 	"molly/dedalus/syntax"
 	"molly/failure"
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
 	"molly/verify"
 	"molly/verify/internal/mutate"
 	"molly/verify/prove"

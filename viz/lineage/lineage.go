@@ -11,8 +11,6 @@
 //
 // A shared node is drawn once. A large graph is folded (fold.go), with a note in the picture.
 // A graph of tuples has edges instead of rules and messages (tuples.go).
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package lineage
 
 import (

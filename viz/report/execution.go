@@ -4,10 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"molly/internal/explain/cause"
-
 	"molly/datalog"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/conclusion"
 	"molly/internal/explain/focus"
 	"molly/provenance"

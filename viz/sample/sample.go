@@ -3,16 +3,13 @@
 //	Log      records what a search runs
 //	Choose   keeps the executions that differ most: a farthest-first traversal (Gonzalez 1985)
 //	Write    writes them, within size and time limits
-//
-// This package is low-level; docs/library.md lists the packages that most users need.
 package sample
 
 import (
 	"context"
 
-	"molly/internal/base/meter"
-
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/verify"
 	"molly/viz/view"
 )

@@ -12,13 +12,12 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/internal/explain/waits"
 	"molly/verify"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -65,7 +64,7 @@ func TestViewsOfAsynchrony(t *testing.T) {
 	p, o := load(t, "relays.ded", relays)
 	p = recovering(p)
 	o.Spec.Inputs = p.Choices()
-	w, err := verify.NewWorld(p, o)
+	w, err := verify.NewWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +110,7 @@ never(N, "too late") :- got(N), closed(N);
 	q := *p
 	q.Pre, q.Post = datalog.NoRelation, datalog.NoRelation
 	q.Never, _ = p.Lookup("never")
-	w, err := verify.NewWorld(&q, o)
+	w, err := verify.NewWorld(t.Context(), &q, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -195,7 +194,7 @@ func TestWidePictures(t *testing.T) {
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 2000)
 		p := widened(r, task.Program)
 		o := wideOptions(r, p, task.Nodes)
-		w, err := verify.NewWorld(p, o)
+		w, err := verify.NewWorld(t.Context(), p, o)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -5,10 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/explain/cause"
-
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/cause"
 	"molly/viz"
 )
 

@@ -4,11 +4,10 @@ import (
 	"context"
 	"errors"
 
-	"molly/internal/base/meter"
-	"molly/internal/explain/cause"
-
 	"molly/datalog"
+	"molly/internal/base/meter"
 	"molly/internal/base/within"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/conclusion"
 	"molly/provenance"
 	"molly/verify"

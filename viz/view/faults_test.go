@@ -13,14 +13,13 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/scenes"
 	"molly/internal/dev/volume"
+	"molly/internal/explain/waits"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz"
@@ -77,7 +76,7 @@ func TestFaultsOfCasesAreDrawn(t *testing.T) {
 // them.
 func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Options) int {
 	t.Helper()
-	w, err := verify.NewSearchWorld(p, o)
+	w, err := verify.NewSearchWorld(t.Context(), p, o)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,12 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"molly/viz"
-
 	"molly/internal/base/within"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/support"
 	"molly/provenance"
+	"molly/viz"
 	"molly/viz/lineage"
 	"molly/viz/scene"
 )

@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"molly/viz"
-
 	"molly/datalog"
 	"molly/eval"
 	"molly/provenance"
+	"molly/viz"
 	"molly/viz/internal/tuples"
 )
 

@@ -3,11 +3,10 @@ package view
 import (
 	"context"
 
-	"molly/internal/base/meter"
-	"molly/internal/explain/cause"
-
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/base/meter"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
 	"molly/provenance"
 	"molly/verify"

@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"strings"
 
-	"molly/internal/explain/cause"
-
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/verify"
+	"molly/internal/explain/cause"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
 	"molly/viz/scene"
@@ -27,13 +25,8 @@ const (
 	laneWidth   = 36
 )
 
-// Explain explains the violation of a run, or returns ErrNothingViolated. The graph is the run's
-// [Outcome], or nil if the caller does not have it yet.
-func Explain(ctx context.Context, judged *verify.Judged, graph *cause.Explanation) (x Explanation, err error) {
-	return Subject{Run: judged}.Explain(ctx, graph)
-}
-
-// Explain is like the function [Explain], but its figures also follow the subject's Fixed run.
+// Explain explains the violation of the run, or returns ErrNothingViolated. The graph is the run's [Outcome],
+// or nil if the caller does not have it yet. The figures also follow the subject's Fixed run.
 func (s Subject) Explain(ctx context.Context, graph *cause.Explanation) (x Explanation, err error) {
 	judged := s.Run
 	if len(judged.Violated) == 0 {

@@ -5,12 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/explain/cause"
-
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/cause"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz"

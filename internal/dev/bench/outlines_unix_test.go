@@ -6,10 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly/internal/dev/causes"
 	"molly/internal/dev/flaws"
+	"molly/internal/explain/waits"
 )
 
 // BenchmarkOutlines measures the outlines of the known runs of deep flaws: their lines in a terminal,

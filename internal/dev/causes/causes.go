@@ -7,15 +7,14 @@ import (
 	"math"
 	"regexp"
 
-	"molly/internal/base/meter"
-	"molly/internal/explain/cause"
-	"molly/internal/explain/wording"
-
 	"molly"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/base/meter"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/provenance"
 	"molly/viz/lamport"
 	"molly/viz/lineage"

@@ -7,11 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/base/meter"
-
 	"molly"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/outline"

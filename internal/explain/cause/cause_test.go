@@ -6,12 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-	"molly/provenance"
-
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/waits"
+	"molly/provenance"
 )
 
 // instance is a program with its nodes and failure model.
@@ -28,7 +27,7 @@ func (i instance) violation(t *testing.T, tuple string, faults ...failure.Fault)
 	if diagnostics.HasErrors() {
 		t.Fatal(diagnostics)
 	}
-	p, err := parsed.Datalog().WithChoices(i.nodes, i.spec)
+	p, err := parsed.Datalog().WithChoices(t.Context(), i.nodes, i.spec)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,11 +7,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"molly/internal/explain/facts"
-	"molly/internal/explain/story"
-
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 )
 

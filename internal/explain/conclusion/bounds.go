@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 
-	"molly/verify"
-
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/eval"
@@ -15,6 +13,7 @@ import (
 	"molly/internal/explain/routes"
 	"molly/internal/explain/story"
 	"molly/internal/explain/support"
+	"molly/verify"
 	"molly/verify/prove"
 )
 

@@ -5,12 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly/internal/dev/causes"
 	"molly/internal/dev/flaws"
 	"molly/internal/dev/tier"
 	"molly/internal/explain/outline"
+	"molly/internal/explain/waits"
 )
 
 // The outline of each bundled flaw of safety is the default, replays, and gets the deciding step from the fix.

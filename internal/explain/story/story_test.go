@@ -8,11 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly/eval"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 )
 
 // tell explains a tuple, as runs.Pattern reads it, at the end of a run.

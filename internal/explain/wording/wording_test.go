@@ -5,11 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly/eval"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/internal/explain/wording"
 )
 

@@ -9,15 +9,14 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/cause"
-	"molly/internal/explain/facts"
-	"molly/internal/explain/waits"
-
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/internal/explain/cause"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/waits"
 	"molly/provenance"
 )
 

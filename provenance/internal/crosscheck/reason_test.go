@@ -12,14 +12,13 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/cause"
-	"molly/internal/explain/waits"
-
 	"molly/eval"
 	"molly/export/wire"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/internal/explain/cause"
+	"molly/internal/explain/waits"
 	"molly/provenance"
 	"molly/verify"
 )

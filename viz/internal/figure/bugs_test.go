@@ -6,15 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/cause"
-	"molly/internal/explain/waits"
-
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/scenes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )
@@ -56,7 +55,7 @@ func (b bug) replay(t *testing.T, variant string) (*molly.Question, *molly.Execu
 	q := must(p.Question(molly.Options{}))
 	if variant == "fixed" {
 		buggy := must(must(molly.Load(t.Context(), models+b.name+"_bug.ded")).Question(molly.Options{}))
-		q = must(q.Under(buggy.Spec))
+		q = must(q.Under(t.Context(), buggy.Spec))
 	}
 	q, scenario, err := q.Replay(b.faults...)
 	if err != nil {
@@ -155,7 +154,7 @@ func BenchmarkCause(b *testing.B) {
 		q := must(must(molly.Load(b.Context(), models+bug.name+"_bug.ded")).Question(molly.Options{}))
 		b.Run(bug.name+"/search", func(b *testing.B) {
 			for b.Loop() {
-				must(must(q.Under(q.Spec)).Verify(b.Context(), molly.Search{}))
+				must(must(q.Under(b.Context(), q.Spec)).Verify(b.Context(), molly.Search{}))
 			}
 		})
 		replayed, scenario, err := q.Replay(bug.faults...)

@@ -7,12 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"

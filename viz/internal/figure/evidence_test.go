@@ -6,13 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly"
 	"molly/failure"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/viz/internal/figure"
 )
 

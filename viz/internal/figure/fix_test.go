@@ -5,10 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/viz/internal/figure"
 )
 

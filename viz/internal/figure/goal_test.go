@@ -7,16 +7,15 @@ import (
 	"strings"
 	"testing"
 
-	"molly/eval"
-	"molly/internal/explain/support"
-	"molly/verify"
-
 	"molly"
+	"molly/eval"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/routes"
 	"molly/internal/explain/story"
+	"molly/internal/explain/support"
 	"molly/internal/explain/wording"
+	"molly/verify"
 	"molly/viz/internal/figure"
 )
 

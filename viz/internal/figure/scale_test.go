@@ -5,10 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/runs"
 	"molly/internal/explain/cause"
 	"molly/internal/explain/waits"
-
-	"molly/internal/dev/runs"
 	"molly/provenance"
 	"molly/viz/internal/figure"
 )

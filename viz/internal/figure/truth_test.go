@@ -5,11 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/explain/waits"
-
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
+	"molly/internal/explain/waits"
 	"molly/viz/scene"
 )
 

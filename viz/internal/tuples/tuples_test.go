@@ -8,7 +8,6 @@ import (
 
 	"molly/viz"
 	"molly/viz/lineage"
-
 	"molly/viz/scene"
 )
 
