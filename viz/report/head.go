@@ -10,9 +10,8 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/failure"
+	"molly/dedalus"
 	"molly/internal/base/numeral"
-	"molly/internal/front/render/summary"
 	"molly/internal/spec/roles"
 	"molly/verify"
 	"molly/viz/sample"
@@ -20,8 +19,8 @@ import (
 
 // head returns the parts of a report other than the executions.
 func (f *filler) head(written sample.Result) Report {
-	v, program := f.Verdict, f.Program.Datalog()
-	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: v.Describe(f.Name), Without: written.Without, Invariant: f.invariant()}
+	v := f.Verdict
+	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: f.Stated.FirstLine, Without: written.Without, Invariant: f.invariant()}
 	if !v.Complete {
 		p.Incomplete = append(p.Incomplete, "The search is incomplete: "+v.Reason+".")
 	}
@@ -33,14 +32,7 @@ func (f *filler) head(written sample.Result) Report {
 		p.Incomplete = append(p.Incomplete,
 			fmt.Sprintf("The report is incomplete after %s: %s.", numeral.Count(written.Shown, "execution"), reason))
 	}
-	if v.Kind != verify.Counterexample {
-		subject := summary.Subject{
-			Name: f.Name, Program: program, Outcomes: f.Outcomes, Run: f.runCommand,
-			Prove: f.Establish,
-		}
-		p.summary = summary.OfVerdict(subject, v, f.Choice, nil)
-		p.Verdict = p.summary.FirstLine()
-	}
+	p.run, p.summary = f.Stated.Run, f.Stated.Summary
 	for _, w := range f.Warnings {
 		text := "Warning: " + w.Message
 		if w.Pos.IsValid() {
@@ -64,14 +56,6 @@ func (f *filler) stated() *verify.Verdict {
 		return f.Choice.Largest()
 	}
 	return f.Verdict
-}
-
-// runCommand returns the command for a run, or "" if that does not have the bounds of the executions.
-func (f *filler) runCommand(spec failure.Spec, faults failure.Scenario) string {
-	if f.Replay == nil || spec != f.Verdict.Spec {
-		return ""
-	}
-	return f.Replay(faults)
 }
 
 // facts describes the search.
@@ -120,9 +104,15 @@ func kindOf(v *verify.Verdict) Kind {
 // files returns the program's sources with the positions of their rules.
 func (f *filler) files() []File {
 	rules := f.Program.Datalog().Rules
+	overrides := map[string]string{}
+	for _, definition := range f.Define {
+		flag, value := dedalus.DefinitionFlag(definition)
+		name, _, _ := strings.Cut(value, "=")
+		overrides[strings.TrimSpace(name)] = flag + " " + value
+	}
 	var list []File
 	for _, s := range f.Program.Sources() {
-		file := File{Name: s.Name, Text: s.Text}
+		file := File{Name: s.Name, Text: s.Text, Overrides: overrides}
 		for i := range rules {
 			if at := rules[i].Pos; at.File == s.Name && at.IsValid() {
 				file.Rules = append(file.Rules, Place{Rule: i, Line: at.Line, Column: at.Column})

@@ -42,6 +42,7 @@ type Report struct {
 	// Tolerance, if set, adds a section with the tolerance table.
 	Tolerance *Tolerance
 
+	run     []summary.Row    // see [text.Stated]
 	summary *summary.Summary // of a result without a counterexample, or nil
 }
 
@@ -62,6 +63,8 @@ type Fact struct{ Name, Text string }
 type File struct {
 	Name, Text string
 	Rules      []Place // in source order
+	// Overrides has, by the name of a constant or a role, the flag that replaces its declaration.
+	Overrides map[string]string
 }
 
 // Place is the source position of a rule. Line and Column count characters from 1.
