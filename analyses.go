@@ -13,7 +13,9 @@ import (
 	"molly/export/text"
 	"molly/internal/decide"
 	"molly/internal/doubt"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
+	"molly/internal/explain/waits"
 	"molly/internal/legacy"
 	"molly/provenance"
 	"molly/sweep"
@@ -144,11 +146,11 @@ func (q *Question) ExplainKnown(ctx context.Context, sc Scenario, goals ...prove
 
 func (q *Question) explain(ctx context.Context, x *Execution, space *eval.Space, goals []provenance.Goal) (*Explanation, error) {
 	if len(goals) > 0 {
-		return provenance.Explain(ctx, x.Run, space, goals...)
+		return cause.WithoutCause(provenance.Explain(ctx, x.Run, space, goals...))
 	}
-	graph, err := provenance.Violations(ctx, x.Run, space, focus.Goals(x.Run.Program(), x.Violated)...)
+	graph, err := cause.Explain(ctx, x.Run, space, focus.Goals(x.Run.Program(), x.Violated), waits.DefaultWork)
 	if err == nil {
-		q.label(ctx, graph.Summary)
+		q.label(ctx, graph.Cause)
 	}
 	return graph, err
 }

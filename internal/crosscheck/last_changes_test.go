@@ -9,6 +9,7 @@ import (
 	"molly/internal/dev/causes"
 	"molly/internal/explain/outline"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 )
 
 const (
@@ -50,7 +51,7 @@ func stuckOutline(t *testing.T, text string) *causes.Outlined {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o, err := causes.Outline(t.Context(), run, nil)
+	o, err := causes.Outline(t.Context(), run, nil, waits.DefaultWork)
 	if err != nil {
 		t.Fatal(err)
 	}

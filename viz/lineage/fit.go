@@ -21,7 +21,7 @@ func (d *diagram) fitted() *scene.Scene {
 	needs := d.layout.W + d.Width - d.room() + 0.01
 	if !d.Lanes && len(d.Nodes) <= maxRelayered {
 		for _, size := range sizes[min(1, len(sizes)-1):] {
-			if s := d.layeredFor(narrower(size)); s != nil {
+			if s := d.layeredFor(d.narrower(size)); s != nil {
 				return s
 			}
 		}
@@ -30,21 +30,22 @@ func (d *diagram) fitted() *scene.Scene {
 			step = 1.25
 		}
 		for d.Width *= step; d.Width < needs; d.Width *= step {
-			if s := d.layeredFor(narrower(smallest)); s != nil {
+			if s := d.layeredFor(d.narrower(smallest)); s != nil {
 				return s
 			}
 		}
 	}
 	d.Width = needs
-	d.set(natural(smallest))
+	tried := d.preferred(sizes)
+	d.set(tried[len(tried)-1])
 	d.arrange(d.layers())
 	return d.paint()
 }
 
 // withFewestLayers draws the diagram without extra layers, or returns nil if that is too wide.
 func (d *diagram) withFewestLayers() *scene.Scene {
-	for _, size := range d.Sizes() {
-		d.set(natural(size))
+	for _, s := range d.preferred(d.Sizes()) {
+		d.set(s)
 		d.arrange(d.layers())
 		if d.layout.W <= d.room()+0.01 {
 			return d.paint()
@@ -79,12 +80,20 @@ func (d *diagram) layeredFor(settings []setting) *scene.Scene {
 }
 
 // room is the width available for the graph.
-func (d *diagram) room() float64 { return d.Width - d.margin() - 1.2*d.size }
+func (d *diagram) room() float64 { return d.Width - d.margin() - d.border() }
+
+// border is the space right of the graph, and around the time axis.
+func (d *diagram) border() float64 {
+	if d.tuplesOnly {
+		return 0.6 * d.size
+	}
+	return 1.2 * d.size
+}
 
 // margin is the width of the time axis, left of the graph.
 func (d *diagram) margin() float64 {
 	if d.Width > 0 {
-		return max(d.face.Width("time", d.small(), false), d.face.Width("000", d.small(), false)) + 1.2*d.size
+		return max(d.face.Width("time", d.small(), false), d.face.Width("000", d.small(), false)) + d.border()
 	}
-	return d.face.Width("time 00", d.size, false) + 1.2*d.size
+	return d.face.Width("time 00", d.size, false) + d.border()
 }

@@ -9,6 +9,7 @@ import (
 	"context"
 
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/verify"
 	"molly/viz/view"
 )
@@ -17,8 +18,9 @@ import (
 type Source struct {
 	Name string // of the program, for headings
 	// Run runs a scenario and checks the invariant.
-	Run   func(context.Context, failure.Scenario) (*verify.Judged, error)
-	Space view.Space
+	Run       func(context.Context, failure.Scenario) (*verify.Judged, error)
+	Space     view.Space
+	RerunWork meter.Work // see [view.Subject]
 }
 
 // Run is an execution of a search.

@@ -15,8 +15,6 @@ import (
 // narrator writes the phrases of moments.
 type narrator struct {
 	prose   Prose
-	shown   map[*story.Step]bool // the steps of all moments
-	effect  story.Claim          // the last effect of a fault that the text has
 	moment  *story.Moment
 	phrases []Phrase
 	ignored map[*story.Step]bool  // the messages and Handles that the moment ignores
@@ -26,12 +24,7 @@ type narrator struct {
 
 // Phrases describes each of some moments.
 func (p Prose) Phrases(moments []*story.Moment) (list [][]Phrase) {
-	n := &narrator{prose: p, shown: map[*story.Step]bool{}}
-	for _, m := range moments {
-		for _, s := range m.Steps {
-			n.shown[s] = true
-		}
-	}
+	n := &narrator{prose: p}
 	for _, m := range moments {
 		list = append(list, n.narrate(m))
 	}
@@ -179,14 +172,12 @@ func (n *narrator) act(steps []*story.Step) {
 				s.Faults[0].Kind == failure.Crash {
 				p.Text += " before its messages leave"
 			}
-			n.addEffect(&p, group)
 		}
 		if s.Kind == story.Input || (s.Kind == story.Fault && s.Tuple.Args != nil) {
 			n.supply[timeless(s.Tuple)] = len(n.phrases)
 		}
 		n.add(p)
-		// With consequences, the phrase of the fault already names the tuple that the node lacks.
-		if s.Kind == story.Fault && s.Faults[0].Kind == failure.Outage && !n.prose.Consequences {
+		if s.Kind == story.Fault && s.Faults[0].Kind == failure.Outage {
 			n.missed(s.Faults[0])
 		}
 		if s.Refusal().Underway != nil {

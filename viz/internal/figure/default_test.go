@@ -11,6 +11,7 @@ import (
 	"molly/internal/dev/causes"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
@@ -37,7 +38,7 @@ func runOf(t *testing.T, source, define string, eot int, faults ...string) *moll
 // outlineText returns the text of an outline's figure, after checking it against the run.
 func outlineText(t *testing.T, x *molly.Execution) (*causes.Outlined, string) {
 	t.Helper()
-	o := must(causes.Outline(t.Context(), x, nil))
+	o := must(causes.Outline(t.Context(), x, nil, waits.DefaultWork))
 	if o == nil {
 		t.Fatal("the run has no outline")
 	}
