@@ -17,7 +17,7 @@ type RecoverySearch int
 
 // The values of [Options.Recovery].
 const (
-	FullRecovery  RecoverySearch = iota // the rest of the effort
+	FullRecovery  RecoverySearch = iota // the rest of the effort, while the search has a prospect
 	BriefRecovery                       // a sixteenth of the effort
 	SkipRecovery                        // for a caller that ignores the recovery time
 )

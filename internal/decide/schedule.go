@@ -34,6 +34,7 @@ type scheduler struct {
 	awaited  map[search]growthNews         // what a search for scopes knew when it last found no value to limit
 	timed    bool                          // the context has a deadline
 	start    time.Time
+	provedAt meter.Work      // the work of the exact searches when a proof lacked only its recovery time
 	early    *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
 }
 
@@ -145,13 +146,17 @@ func (s *scheduler) forecast(share func() meter.Work) func() forecast {
 
 // limitToRecovery is called once a proof lacks only its recovery time.
 func (s *scheduler) limitToRecovery() {
-	// A bounded search may have to witness a claim within the given bound.
-	needsWitness := !s.problem.OpenEFF && s.problem.Program.Claims() != nil
-	if needsWitness {
+	s.provedAt = s.budget.exact
+	if s.needsWitness() {
 		s.prover.recovery = FullRecovery
 	}
 	s.budget.turns.Lower(s.prover.recovery.work(s.budget.effort))
 	s.status.announce(SearchingRecovery)
+}
+
+// needsWitness reports whether a bounded search may have to witness a claim within the given bound.
+func (s *scheduler) needsWitness() bool {
+	return !s.problem.OpenEFF && s.problem.Program.Claims() != nil
 }
 
 func (s *scheduler) searchGiven(ctx context.Context) {
