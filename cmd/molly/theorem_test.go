@@ -32,6 +32,11 @@ func TestLawVerdictIsTheTheoremWithParts(t *testing.T) {
 	theorem.TestParts(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))
 }
 
+func TestLawVerdictIsTheTheoremWithTimedParts(t *testing.T) {
+	tier.Slow(t, "several searches per program")
+	theorem.TestTimedParts(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))
+}
+
 func TestLawVerdictIsTheTheoremWithTimes(t *testing.T) {
 	tier.Slow(t, "several searches per program")
 	theorem.TestClocked(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))

@@ -14,6 +14,7 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 		ConsumesQueued:   x.abstract.Precision >= sentset.Consumed,
 		CountsCopies:     x.abstract.Precision == sentset.CountedCopies,
 		TiesParts:        x.abstract.TiesParts(),
+		IgnoresParts:     x.abstract.IgnoresParts,
 		Timing:           proofcheck.TimingNames[x.abstract.Timing],
 		Tuples:           [][]string{}, Sets: append([][]uint16{}, found.Sets...),
 	}

@@ -22,7 +22,7 @@ func (r *Result) Extent(p *datalog.Program) extent.Extent {
 		a := r.Invariant.Abstraction
 		lemmas = &extent.Lemmas{
 			TiesParts: a.TiesParts, ConsumesMessages: a.ConsumesMessages, CountsRestarts: a.CountsRestarts,
-			ProvesProgress: a.Progress != nil,
+			IgnoresParts: a.IgnoresParts, ProvesProgress: a.Progress != nil,
 		}
 	}
 	return extent.Of(p, r.Options.Spec, r.Options.Nodes, r.Options.Settle, lemmas)

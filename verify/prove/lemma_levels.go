@@ -39,7 +39,7 @@ func (r *Result) refine(
 	if err != nil {
 		return nil, err
 	}
-	a := &attempt{symmetry: sample.FromSamples, looseParts: coarsest.TiesParts()}
+	a := &attempt{symmetry: sample.FromSamples, looseParts: coarsest.TiesParts(), ignoresParts: coarsest.IgnoresParts}
 	if coarsest.Timing == sentset.Untimed {
 		a.progress = progress
 	}
@@ -89,12 +89,23 @@ func (r *Result) climb(
 	return last, err
 }
 
-// coarsest returns the first abstract system of the invariants and the claims. It has clocks only if it needs them.
+// coarsest returns the first abstract system of the invariants and the claims. It ignores part declarations only if
+// it must, because its proof then covers fewer networks.
 func (m *model) coarsest() (*sentset.Model, error) {
+	abstract, err := m.withClocksIfNeeded(attempt{})
+	if obstacle.TimedPart.Has(err) {
+		return m.withClocksIfNeeded(attempt{ignoresParts: true})
+	}
+	return abstract, err
+}
+
+// withClocksIfNeeded returns the system of an untimed attempt or, if that refuses the program, the one with clocks.
+func (m *model) withClocksIfNeeded(a attempt) (*sentset.Model, error) {
 	claims := []datalog.RelID{m.Source.Sometimes()}
-	abstract, err := m.abstraction(attempt{}, claims)
+	abstract, err := m.abstraction(a, claims)
 	if needsClocks(err) {
-		return m.abstraction(attempt{level: level{timing: sentset.Clocks}}, claims)
+		a.timing = sentset.Clocks
+		return m.abstraction(a, claims)
 	}
 	return abstract, err
 }
@@ -154,6 +165,8 @@ func (m *model) canConsume() bool { return shortcut.ConsumedMessages.Supports(m.
 
 // abstraction returns the abstract system of a problem, with an empty universe.
 func (m *model) abstraction(a attempt, tracked []datalog.RelID) (*sentset.Model, error) {
-	o := sentset.Options{Precision: a.precision, Timing: a.timing, LooseParts: a.looseParts, Tracked: tracked}
+	o := sentset.Options{
+		Precision: a.precision, Timing: a.timing, LooseParts: a.looseParts, IgnoresParts: a.ignoresParts, Tracked: tracked,
+	}
 	return proofcheck.Abstract(m.Model, o)
 }

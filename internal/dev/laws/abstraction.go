@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/induction/sentset"
+	"molly/internal/spec/obstacle"
 )
 
 // Abstraction is the law that each admissible run has an image in the system of package sentset:
@@ -96,7 +97,12 @@ func (t *trial) checkAbstraction(s *subject, levels []level, bug abstractionBug)
 	derived := map[bool][]datalog.RelID{} // by whether the system is timed
 	for _, l := range levels {
 		o.Precision, o.Timing, o.Tracked = l.precision, l.timing, nil
-		if _, err := sentset.New(p, o); err != nil {
+		_, err := sentset.New(p, o)
+		if obstacle.TimedPart.Has(err) {
+			o.IgnoresParts = true
+			_, err = sentset.New(p, o)
+		}
+		if err != nil {
 			continue
 		}
 		for len(runs) < 6 {
@@ -117,7 +123,8 @@ func (t *trial) checkAbstraction(s *subject, levels []level, bug abstractionBug)
 func (t *trial) checkImages(p *datalog.Program, o sentset.Options, runs []*run, bug abstractionBug) {
 	o.ExactCopies = 1 + t.IntN(3) // so that short runs saturate some counts
 	if p.Parts != nil {
-		o.LooseParts = t.IntN(4) == 0
+		variant := t.IntN(4)
+		o.LooseParts, o.IgnoresParts = variant == 0, o.IgnoresParts || variant == 1
 	}
 	model, err := sentset.New(p, o)
 	if err != nil {
@@ -146,6 +153,7 @@ func (t *trial) checkImages(p *datalog.Program, o sentset.Options, runs []*run, 
 	}
 	t.checked(precisionNames[o.Precision])
 	t.checked(timingNames[o.Timing])
+	t.recordIgnoredParts(p, model)
 	if len(o.Caps) > 0 {
 		t.checked("caps")
 	}

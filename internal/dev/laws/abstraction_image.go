@@ -108,9 +108,15 @@ type demand struct {
 // stopsAtViolation reports whether the image may end with a violation that the run lacks. The
 // system forbids ambiguous parts even on the networks that allow them, and loose parts have no versions.
 func (x *imageSearch) stopsAtViolation() bool {
-	_, ambiguous := x.model.Program.Lookup(ambiguousPart)
-	id, versioned := x.model.Program.Lookup(versionedPart)
-	return ambiguous || (versioned && x.model.HasLooseParts(x.model.Program.PartOf(id)))
+	p := x.model.Program
+	declaration := func(name string) *datalog.Part { // nil if the system ignores it
+		if id, found := p.Lookup(name); found {
+			return p.PartOf(id)
+		}
+		return nil
+	}
+	versioned := declaration(versionedPart)
+	return declaration(ambiguousPart) != nil || (versioned != nil && x.model.HasLooseParts(versioned))
 }
 
 // unroll describes the image of a run up to its first overflow or abort.

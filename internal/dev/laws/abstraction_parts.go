@@ -15,7 +15,7 @@ func abstractionOfParts(bug abstractionBug) Law {
 	l.additions = []func(*generator){addVersions, addVersions, addAmbiguousPart}
 	l.sample, l.sampleDecides = 30, 15
 	l.evidence = slices.Concat(precisionNames, []string{
-		"abort by parts", "several versions", "loose parts", "single moves", "joint moves", "arbitrary universe",
+		"abort by parts", "several versions", "loose parts", "ignored parts", "single moves", "joint moves", "arbitrary universe",
 		"given omit", "given late", "given twice", "given lose", "given arrive", "given outage", "given pause",
 	})
 	return l
@@ -54,7 +54,7 @@ func addAmbiguousPart(g *generator) {
 func (x *imageSearch) recordParts() {
 	m := x.model
 	id, found := m.Program.Lookup(versionedPart)
-	if found && !m.TiesParts() {
+	if found && m.Program.PartOf(id) != nil && !m.TiesParts() {
 		x.trial.checked("loose parts")
 	}
 	seen := map[string]bool{}

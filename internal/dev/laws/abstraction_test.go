@@ -30,6 +30,20 @@ func TestLawAbstractionOfParts(t *testing.T) {
 	AbstractionOfParts().Test(t, *firstSeed, *programs)
 }
 
+func TestLawAbstractionOfTimedParts(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	AbstractionOfTimedParts().Test(t, *firstSeed, *programs)
+}
+
+// A system that takes the network for a synchronous one ignores declarations that can abort a run.
+func TestAbstractionOfTimedPartsCanFail(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	synchronous := func(s *failure.Spec) { s.Async, s.Reliable = false, false }
+	if !abstractionOfTimedParts(abstractionBug{spec: synchronous}).Rejects(t.Context(), "lacks a violation") {
+		t.Error("without the declarations, each image has its violation under async")
+	}
+}
+
 func TestAbstractionOfPartsCanFail(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	ignoresErrors := func(s *sentset.System) {

@@ -51,8 +51,9 @@ var timedLevels = []level{
 	{sentset.Consumed, sentset.Timeouts}, {sentset.EverSent, sentset.AllTimers}, {sentset.Consumed, sentset.AllTimers},
 }
 
-func clockedProgram(r *rand.Rand) *program {
-	generated := randprog.Clocked(r)
+func clockedProgram(r *rand.Rand) *program { return fromClocked(r, randprog.Clocked(r)) }
+
+func fromClocked(r *rand.Rand, generated randprog.ClockedProgram) *program {
 	var settings dedalus.Settings
 	for word := range strings.FieldsSeq(generated.Settings) {
 		key, value, _ := strings.Cut(word, "=")

@@ -6,6 +6,7 @@ const (
 	translationTests = "./verify/prove/internal/translate"
 	sentsetTests     = "./internal/induction/sentset"
 	claimTests       = "./verify/prove -short -run ^TestForgedClaimsAreRejected$"
+	timedPartTests   = "./verify/prove -short -run ^TestTimedParts"
 )
 
 const (
@@ -125,5 +126,33 @@ var trusted = []mutant{
 		name: "a header may gain a part", file: sentset + "part_errors.go",
 		old: "append(changes, removed, added)",
 		new: "append(changes, removed, c.And(added, circuit.False))", packages: sentsetTests,
+	},
+	{
+		name: "a part declaration is ignored under async", file: sentset + "inert_parts.go",
+		old: "if spec.Async || ", new: "if ", packages: sentsetTests,
+	},
+	{
+		name: "a part declaration is ignored on a reliable network", file: sentset + "inert_parts.go",
+		old: "if spec.Async || ", new: "if (spec.Async && !spec.Reliable) || ", packages: sentsetTests,
+	},
+	{
+		name: "the part declaration of a queued header is ignored", file: sentset + "inert_parts.go",
+		old: "q.Relations, d.Header)", new: "q.Relations, d.Relation)", packages: sentsetTests,
+	},
+	{
+		name: "a system ignores part declarations without the field", file: sentset + "rules.go",
+		old: "if m.IgnoresParts {", new: "if m.IgnoresParts || m.Timing > Untimed {", packages: sentsetTests,
+	},
+	{
+		name: "a recorded part may hold times", file: "internal/induction/relative/columns.go",
+		old: "{d.Header, d.Relation}", new: "{d.Header}", packages: sentsetTests,
+	},
+	{
+		name: "a proof that ignores parts covers every network", file: "internal/spec/extent/extent.go",
+		old: " && !a.IgnoresParts {", new: " {", packages: timedPartTests,
+	},
+	{
+		name: "a proof that ignores parts excludes no-header", file: "verify/prove/induction.go",
+		old: "if !x.abstract.IgnoresParts {", new: "if true {", packages: timedPartTests,
 	},
 }

@@ -51,6 +51,12 @@ func TestParts(t *testing.T, molly Molly, firstSeed uint64, programs int) {
 	testFamily(t, molly, generator{"Parts", fromSource(randprog.Parts)}, firstSeed, programs)
 }
 
+// TestTimedParts is [Test] for programs whose headers or parts hold times.
+func TestTimedParts(t *testing.T, molly Molly, firstSeed uint64, programs int) {
+	source := func(r *rand.Rand) string { return randprog.TimedParts(r).Source() }
+	testFamily(t, molly, generator{"TimedParts", fromSource(source)}, firstSeed, programs)
+}
+
 func testFamily(t *testing.T, molly Molly, family generator, firstSeed uint64, programs int) {
 	total := testAll(t, molly, []generator{family}, firstSeed, programs)
 	if total[proofs] < programs/10 || total["decided"] < programs/2 {

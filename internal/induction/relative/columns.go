@@ -171,6 +171,9 @@ func (t *Times) findColumns(rules []int) {
 
 // checkColumns refuses the times that get into a relation, or matter, in a way that no rule shows.
 func (t *Times) checkColumns() error {
+	if err := t.checkParts(); err != nil {
+		return err
+	}
 	for id := range datalog.RelID(len(t.program.Relations)) {
 		if !t.In(id) {
 			continue
@@ -182,17 +185,29 @@ func (t *Times) checkColumns() error {
 	return nil
 }
 
+// checkParts refuses times in a message with parts. Two old headers have one image, which would not identify their parts.
+func (t *Times) checkParts() error {
+	p := t.program
+	for _, d := range p.Parts {
+		for _, id := range []datalog.RelID{d.Header, d.Relation} {
+			if t.In(id) {
+				return &obstacle.Obstacle{
+					Kind: obstacle.TimedPart, Pos: d.Pos, Name: p.SourceName(d.Header), Relations: []string{p.SourceName(id)},
+				}
+			}
+		}
+	}
+	return nil
+}
+
 // fixedUse names a use of a relation that needs the exact values of its times, or returns "".
 func (t *Times) fixedUse(id datalog.RelID) string {
 	p := t.program
 	choice := p.Relations[id].Choice
 	optional := choice != nil && choice.Optional
-	inParcel := func(d datalog.Part) bool { return d.Relation == id || d.Header == id }
 	switch {
 	case optional && !choice.Fault.IsDeclared() && choice.Repeats < failure.Unlimited:
 		return "an input with a limit"
-	case slices.ContainsFunc(p.Parts, inParcel): // two old headers have one image, which would not identify their parts
-		return "a header or a part"
 	case slices.ContainsFunc(p.Lasting, func(f datalog.Fact) bool { return f.Relation == id }):
 		return "also stated by a lasting fact"
 	case choice == nil && slices.ContainsFunc(p.Inputs, func(in datalog.Input) bool { return in.Relation == id }):

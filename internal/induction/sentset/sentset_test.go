@@ -16,13 +16,14 @@ import (
 
 // A problem is a program on the nodes a and b.
 type problem struct {
-	source    string
-	spec      failure.Spec
-	precision sentset.Precision
-	timing    sentset.Timing
-	loose     bool
-	shallow   string           // a column of times that gets the floor 0
-	caps      map[string]int64 // of the second column of a relation and of its helpers
+	source       string
+	spec         failure.Spec
+	precision    sentset.Precision
+	timing       sentset.Timing
+	loose        bool
+	ignoresParts bool
+	shallow      string           // a column of times that gets the floor 0
+	caps         map[string]int64 // of the second column of a relation and of its helpers
 }
 
 var (
@@ -41,7 +42,7 @@ func (q problem) model(t *testing.T) (*sentset.Model, error) {
 		t.Fatal(diagnostics)
 	}
 	o := sentset.Options{Nodes: []string{"a", "b"}, Spec: q.spec, Precision: q.precision, ExactCopies: 3}
-	o.Timing, o.LooseParts = q.timing, q.loose
+	o.Timing, o.LooseParts, o.IgnoresParts = q.timing, q.loose, q.ignoresParts
 	p, err := parsed.Datalog().WithFaults(o.Nodes, o.Spec)
 	if err != nil {
 		t.Fatal(err)

@@ -46,7 +46,7 @@ func TestTimedRefusals(t *testing.T) {
 		"p holds times, but is also stated by a lasting fact": {stamp + `p("a", 3)@1..; never(N) :- p(N, 9);`},
 		"p holds times, but is also a may fact":               {stamp + `may p("a", 3)@1..; never(N) :- p(N, 9);`},
 		"q holds times, but is an input with a limit":         {stamp + `may q(N, T) :- p(N, T) up to 2 times; never(N) :- q(N, _);`},
-		"h holds times, but is a header": {
+		"the part declaration at test.ded:1 has times in h": {
 			stamp + `part x(N, _) of h(N, _); h("b", T)@async, x("b", 1)@async :- p(N, T); never(N) :- x(N, 2);`,
 		},
 		"number of the round": {stamp + `never(N) :- p(N, T), notin p(N, T)@2;`},

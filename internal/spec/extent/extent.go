@@ -31,7 +31,7 @@ type Extent struct {
 // Lemmas has the features of an abstract system that tie it to the requested failure model.
 type Lemmas struct {
 	TiesParts, ConsumesMessages, CountsRestarts bool
-	ProvesProgress                              bool
+	IgnoresParts, ProvesProgress                bool
 }
 
 // Of returns the extent of a proof of p under a failure model. a is nil unless it is a proof by lemmas. Each widening
@@ -48,7 +48,8 @@ func Of(p *datalog.Program, asked failure.Spec, nodes []string, settle bool, a *
 		return slices.Contains(d.Shared, -1) && p.PairsOnArrival(&d, withAnyNetwork(e.Spec)) && !p.PairsOnArrival(&d, e.Spec)
 	}
 	needsSendTimes := a.TiesParts && slices.ContainsFunc(p.Parts, becomesLoose)
-	if !a.ConsumesMessages && !needsOrder && !needsSendTimes {
+	// On an asynchronous network, an ignored part declaration could abort a run; see sentset/inert_parts.go.
+	if !a.ConsumesMessages && !needsOrder && !needsSendTimes && !a.IgnoresParts {
 		e.AnyNetwork = true
 		e.Spec = withAnyNetwork(e.Spec)
 	}

@@ -22,7 +22,7 @@ func IsRefusal(o *Obstacle) bool {
 		UnsupportedForm, UnsupportedAt, UnsupportedFault, SyncedRelation, AsyncAggregate, NoPlainMessage,
 		FailureFreeRun, DefaultInvariant, BoundedTransient, StoresRemotely, LateFact, ReadsRound, ReadsLocalTime,
 		ComputesWithTimes, ComparesTimes, ManyTimeCases, CountsTimes, SumsWithTimes, GroupsByTimes,
-		OverflowingTimes, FixedTimes, TimedProgress,
+		OverflowingTimes, FixedTimes, TimedPart, TimedProgress,
 	}
 	return o != nil && slices.Contains(kinds, o.Kind)
 }

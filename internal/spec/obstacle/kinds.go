@@ -101,6 +101,8 @@ const (
 		"give {relations} all columns of {name}, and share them at {pos}"
 	ChangingParts Kind = "its abstract system can send one {name} with different tuples of {relations}, its part by {pos}; " +
 		"give {name} a column that changes with its parts, such as a version"
+	TimedPart Kind = "the part declaration at {pos} has times in {relations}, " +
+		"which lemmas support only without async and without a queue for {name}"
 
 	NoWitness  Kind = "no concrete run was found that exercises {quoted}"
 	Stopped    Kind = "it was stopped; {cause}"

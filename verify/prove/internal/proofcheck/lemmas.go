@@ -107,7 +107,7 @@ func (c *Proof) abstractSystem(m *translate.Model, tracked []datalog.RelID) (*se
 	}
 	abstract, err := Abstract(m, sentset.Options{
 		Precision: c.Abstraction.precision(), Timing: c.Abstraction.timing(), Floors: floors,
-		LooseParts: !c.Abstraction.TiesParts, Tracked: tracked,
+		LooseParts: !c.Abstraction.TiesParts, IgnoresParts: c.Abstraction.IgnoresParts, Tracked: tracked,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("lemmas do not apply, because %w", err)

@@ -84,6 +84,9 @@ type Abstraction struct {
 	CountsCopies bool `json:"counts_copies,omitempty"`
 	// TiesParts means that the tuple of a sent part ends with the columns of its header that it does not share.
 	TiesParts bool `json:"ties_parts,omitempty"`
+	// IgnoresParts means that the system lacks the part declarations that change no run under the failure model.
+	// The proof then covers no other network.
+	IgnoresParts bool `json:"ignores_parts,omitempty"`
 	// Timing is empty, or one of these, each of which includes the previous ones:
 	//
 	//   - "clocks": the state has times relative to the current round, and localtime obeys the skew.
