@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/failure"
+	"molly/internal/spec/implies"
 )
 
 // In leases, b can send a part without its header, which aborts a run only under async.
@@ -44,7 +45,7 @@ func TestTimedPartsAreProvedOnlyOnTheirNetwork(t *testing.T) {
 			t.Errorf("the proof covers %v", spec)
 		}
 		forged := read()
-		forged.Spec = spec
+		forged.Spec = implies.Unbounded(spec)
 		wantRejection(t, forged.Check(t.Context(), p), "the part declaration at test.ded:2")
 	}
 

@@ -30,7 +30,7 @@ func TimedParts(r *rand.Rand) ClockedProgram {
 }
 
 var parcelSettings = []string{
-	"", "", "loss=no", "delay=1", "delay=2 loss=no", "twice=yes", "delay=1 fifo=yes", "delay=1 lossy=a>b", "skew=1",
+	"", "", "loss=no", "delay=1", "delay=2 loss=no", "twice=yes", "delay=1 fifo=yes", "delay=1 lossy=b->a", "skew=1",
 	"pauses=1", "crashes=1", "crashes=1 restarts=1", "async=yes", "async=reliable",
 }
 

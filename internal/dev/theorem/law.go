@@ -53,8 +53,7 @@ func TestParts(t *testing.T, molly Molly, firstSeed uint64, programs int) {
 
 // TestTimedParts is [Test] for programs whose headers or parts hold times.
 func TestTimedParts(t *testing.T, molly Molly, firstSeed uint64, programs int) {
-	source := func(r *rand.Rand) string { return randprog.TimedParts(r).Source() }
-	testFamily(t, molly, generator{"TimedParts", fromSource(source)}, firstSeed, programs)
+	testFamily(t, molly, generator{"TimedParts", timedPartsProgram}, firstSeed, programs)
 }
 
 func testFamily(t *testing.T, molly Molly, family generator, firstSeed uint64, programs int) {
@@ -108,8 +107,10 @@ func try(ctx context.Context, molly Molly, generators []generator, parent string
 	}
 	defer os.RemoveAll(t.dir)
 	t.runCommands()
-	t.readFrontEnds()
-	t.confirmClaims()
+	if !t.onlyProve {
+		t.readFrontEnds()
+		t.confirmClaims()
+	}
 	t.judgeClaims()
 	t.checkProofsAgainstFindings()
 	return t

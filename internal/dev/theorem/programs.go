@@ -26,6 +26,8 @@ type program struct {
 	flawed   bool      // the planted run violates a property
 	late     bool      // only a long search reaches that violation
 	boundary *boundary // nil for most programs
+	// onlyProve means that the trial runs only prove and check-certificate, which costs far less.
+	onlyProve bool
 }
 
 // hasBounds reports whether the directive has both EOT and EFF.
@@ -75,6 +77,13 @@ var generators = []generator{
 
 // clocked has programs whose safety depends on time.
 var clocked = generator{"Clocked", fromSource(func(r *rand.Rand) string { return randprog.Clocked(r).Source() })}
+
+// timedPartsProgram has no timers. Only its proof is special, so few of these programs take the other commands.
+func timedPartsProgram(_ context.Context, r *rand.Rand) (program, error) {
+	const patience, allCommandsOneIn = 20, 20
+	source := randprog.TimedParts(r).Source()
+	return program{source: source, patience: patience, onlyProve: r.IntN(allCommandsOneIn) > 0}, nil
+}
 
 func generate(ctx context.Context, generators []generator, seed uint64, r *rand.Rand) (program, error) {
 	g := generators[seed%uint64(len(generators))]

@@ -120,6 +120,9 @@ func (t *trial) runCommands() {
 	t.write(libraryFile, randprog.IgnoringDoubts(t.library))
 	settle := t.late || t.random.IntN(4) > 0
 	whole := t.prove(settle, "")
+	if t.onlyProve {
+		return
+	}
 	if t.caps != nil {
 		t.prove(settle, pick(t.random, t.caps...))
 	}
@@ -147,7 +150,7 @@ func (t *trial) prove(settle bool, caps string, selected ...string) string {
 		args = append(args, "--invariant", name)
 	}
 	work := proofWork
-	if caps != "" {
+	if caps != "" || t.onlyProve {
 		work = cappedWork
 	} else if t.late {
 		work = lateProofWork
@@ -176,7 +179,7 @@ func (t *trial) prove(settle bool, caps string, selected ...string) string {
 	}
 	// A search can prove the spec under its cap before another refutes it, and test must agree.
 	refutedUnderCaps := d.Verdict == counterexample && caps != ""
-	if selected == nil && (passes || refutedUnderCaps) {
+	if selected == nil && !t.onlyProve && (passes || refutedUnderCaps) {
 		t.test(d)
 	}
 	return d.Verdict
