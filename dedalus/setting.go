@@ -80,7 +80,8 @@ func (p *Program) UnlistedSetting(given Settings) (Setting, error) {
 		return s, &MissingError{Missing: missing, Example: p.example(given, s.Nodes)}
 	}
 	if len(s.Nodes) == 0 {
-		return s, &NoNodesError{}
+		d := p.program
+		return s, &NoNodesError{Empty: len(d.Facts)+len(d.Lasting)+len(d.Inputs)+len(d.Rules) == 0}
 	}
 	for _, n := range s.Nodes {
 		if !printable(n) {
@@ -222,9 +223,14 @@ func (e *MissingError) Error() string {
 }
 
 // NoNodesError reports that a program has no nodes.
-type NoNodesError struct{}
+type NoNodesError struct {
+	Empty bool // the program has no facts or rules, so a list of nodes would not help
+}
 
-func (*NoNodesError) Error() string {
+func (e *NoNodesError) Error() string {
+	if e.Empty {
+		return "nothing to run: the program is empty"
+	}
 	return "there are no nodes: none are given, no directive names any, and no fact begins with a string"
 }
 

@@ -192,7 +192,7 @@ p("a", 9223372036854775807)@1; q(N, X + 1) :- p(N, X); pre(X) :- q(_, X); post(X
 		{"verify", m{}, "no program is given"},
 		{"verify", m{"program": ping, "files": []string{"delivery/ack"}}, "not both"},
 		{"verify", m{"program": "p(\"a\"@1;"}, "program.ded:1:"},
-		{"verify", m{"program": `p("a")@1; p(N)@next :- p(N);`, "spec": m{"eot": 0}}, "EOT is 0"},
+		{"verify", m{"program": `p("a")@1; p(N)@next :- p(N);`, "spec": m{"eot": 0}}, "eot must be at least 1"},
 		{"verify", m{"program": ping, "spec": m{"eff": 9}}, "EFF"},
 		{"verify", m{"program": ping, "spec": m{"eotx": 9}}, "eotx"},
 		{"verify", m{"program": ping, "spec": m{"lossy": "a-b"}}, "lossy: "},

@@ -51,7 +51,7 @@ func (in proveInput) options() (prove.Options, error) {
 
 // unusedBounds warns about bounds in the arguments, because a proof covers all bounds.
 func (in proveInput) unusedBounds() dedalus.Diagnostics {
-	if in.Spec.EOT == nil && in.Spec.EFF == nil {
+	if in.Spec["eot"] == nil && in.Spec["eff"] == nil {
 		return nil
 	}
 	const message = "eot and eff have no effect here: they are for bounded searches such as verify"

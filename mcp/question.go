@@ -9,7 +9,6 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/hazard/solver"
-	"molly/internal/base/setting"
 	"molly/internal/decide"
 	"molly/internal/front/verification"
 )
@@ -42,47 +41,6 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 		return molly.Sources{Define: s.Define}.Parse(ctx, inlineName, s.Program)
 	}
 	return molly.Sources{Define: s.Define, Open: s.readable.open}.Load(ctx, s.Files...)
-}
-
-// spec is the failure model. Omitted fields come from the program's directive.
-type spec struct {
-	EOT        *int     `json:"eot,omitempty" jsonschema:"the last time of a run; times begin at 1; Molly chooses it if it is not set"`
-	EFF        *int     `json:"eff,omitempty" jsonschema:"the first time at which messages are no longer lost; 0 disables loss"`
-	Crashes    *int     `json:"crashes,omitempty" jsonschema:"maximum number of crashes"`
-	Nodes      []string `json:"nodes,omitempty" jsonschema:"the nodes of a run"`
-	Delay      *int     `json:"delay,omitempty" jsonschema:"maximum message delay, in rounds"`
-	Loss       *bool    `json:"loss,omitempty" jsonschema:"false disables message loss, but not delay or duplication"`
-	Twice      *bool    `json:"twice,omitempty" jsonschema:"allow message duplication"`
-	Async      *bool    `json:"async,omitempty" jsonschema:"lose, delay, reorder and duplicate single messages without bounds"`
-	Reliable   *bool    `json:"reliable,omitempty" jsonschema:"true selects async=reliable: every message arrives exactly once, in any order"`
-	FIFO       *bool    `json:"fifo,omitempty" jsonschema:"deliver in FIFO order on each link"`
-	Restarts   *int     `json:"restarts,omitempty" jsonschema:"maximum number of crashes that end in a restart"`
-	MaxFaults  *int     `json:"faults,omitempty" jsonschema:"maximum total number of faults"`
-	Lossy      string   `json:"lossy,omitempty" jsonschema:"only these links lose, delay or duplicate messages, such as a->b,b->*"`
-	Crashable  string   `json:"crashable,omitempty" jsonschema:"only these nodes crash or go down, such as a,b"`
-	CrashUntil *int     `json:"crash_until,omitempty" jsonschema:"the last time at which a node crashes or goes down"`
-	Pauses     *int     `json:"pauses,omitempty" jsonschema:"maximum number of pauses; 1073741824 means any number"`
-	Pausable   string   `json:"pausable,omitempty" jsonschema:"only these nodes pause, such as a,b"`
-	Skew       *int     `json:"skew,omitempty" jsonschema:"maximum number of ticks that localtime is ahead of now"`
-}
-
-// options converts the failure model to molly.Options.
-func (s spec) options() (molly.Options, error) {
-	o := molly.Options{Nodes: s.Nodes}
-	setting.Copy(&o, s)
-	if s.Loss != nil {
-		o.NoLoss = new(!*s.Loss)
-	}
-	var sets dedalus.Settings
-	for _, set := range [][2]string{{"lossy", s.Lossy}, {"crashable", s.Crashable}, {"pausable", s.Pausable}} {
-		if set[1] == "" {
-			continue
-		}
-		if err := sets.Set(set[0], set[1]); err != nil {
-			return o, fmt.Errorf("%s: %w", set[0], err)
-		}
-	}
-	return o.With(sets), nil
 }
 
 // commonInput holds the arguments of all tools that analyze a program.
@@ -128,12 +86,11 @@ func (a commonInput) resolve(
 	if p, err = p.Select(a.Invariants...); err != nil {
 		return nil, nil, fmt.Errorf("invariants: %w", err)
 	}
-	o, err := a.Spec.options()
+	given, err := a.Spec.settings()
 	if err != nil {
 		return nil, nil, err
 	}
-	o.Solver = solver.CDCL // as on the command line
-	q, err := choose(p, o)
+	q, err := choose(p, molly.Options{Solver: solver.CDCL}.With(given)) // the solver of the command line
 	if err != nil {
 		return nil, nil, err
 	}

@@ -1,11 +1,17 @@
 package mcp
 
-import "github.com/google/jsonschema-go/jsonschema"
+import (
+	"reflect"
+
+	"github.com/google/jsonschema-go/jsonschema"
+)
 
 // schemaOf returns the JSON Schema of a tool's input. Optional fields are not nullable, because
 // some assistants do not support lists of types.
 func schemaOf[In any]() *jsonschema.Schema {
-	s, err := jsonschema.For[In](nil)
+	s, err := jsonschema.For[In](&jsonschema.ForOptions{
+		TypeSchemas: map[reflect.Type]*jsonschema.Schema{reflect.TypeFor[spec](): specSchema()},
+	})
 	if err != nil {
 		panic(err) // the type has no schema
 	}

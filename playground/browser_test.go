@@ -28,7 +28,7 @@ type visit struct{ *chromium.Page }
 // open opens a URL in a new tab and waits until the page is ready.
 func open(t *testing.T, ctx context.Context, address string) *visit {
 	t.Helper()
-	v := &visit{chromium.Open(t, ctx, address, 1280, 1000)}
+	v := &visit{chromium.Open(t, ctx, address, 1280, 720)}
 	v.Said = `["headline", "said", "progress"].map(id => document.getElementById(id).textContent)`
 	v.Wait(`document.body.dataset.ready === "yes"`)
 	return v

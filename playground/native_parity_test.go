@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -66,18 +67,13 @@ func expected(t *testing.T) []asked {
 
 // settings converts an expectation to explicit engine settings.
 func settings(e expect.Expectation) engine.Settings {
-	b := e.Spec.Bounds()
-	nodes := failure.QuoteNodes(e.Nodes)
-	s := engine.Settings{
-		EOT: &b.EOT, EFF: &b.EFF, Crashes: &b.Crashes, Delay: &b.Delay, Restarts: &b.Restarts, MaxFaults: &b.MaxFaults,
-		CrashUntil: &b.CrashUntil, NoLoss: &b.NoLoss, Twice: &b.Twice, FIFO: &b.FIFO, Nodes: &nodes,
+	s := engine.Settings{"delay": "0", "restarts": "0", "faults": "0", "crash-until": "0", "loss": "yes", "twice": "no", "fifo": "no"}
+	given := dedalus.SettingsOf(e.Spec, nil)
+	for _, word := range given.Words() {
+		key, value, _ := strings.Cut(word, "=")
+		s[key] = value
 	}
-	if b.Lossy != "" {
-		s.Lossy = &b.Lossy
-	}
-	if b.Crashable != "" {
-		s.Crashable = &b.Crashable
-	}
+	s["nodes"] = failure.QuoteNodes(e.Nodes)
 	return s
 }
 

@@ -26,15 +26,6 @@ func (v *visit) write(old, text string) {
 	})()`)
 }
 
-func (v *visit) click(selector string) {
-	v.Helper()
-	v.Run(`(() => {
-		const e = document.querySelector(` + quoted(selector) + `);
-		if (!e) throw new Error("there is no " + ` + quoted(selector) + `);
-		e.dispatchEvent(new MouseEvent("click", { bubbles: true }));
-	})()`)
-}
-
 // slide moves a slider.
 func (v *visit) slide(id string, to string) {
 	v.Helper()
@@ -138,7 +129,7 @@ func TestVerify(t *testing.T) {
 	v.narrow()
 
 	// Click a message in the diagram.
-	v.click("#view-diagram .message.lost .wide")
+	v.click("#view-diagram .message.lost path")
 	v.Wait(`document.getElementById("why-title").textContent === 'Why not log("b", "hello")@2'`)
 	v.Expect(`document.getElementById("why-text").textContent.includes("✗ the message from a to b, sent at 1, is lost to the omission O(a,b,1)")`, "true")
 	v.Wait(`document.querySelector("#why-picture svg")`)

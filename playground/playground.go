@@ -2,7 +2,8 @@
 // verifier. It works from disk or from any static file server.
 //
 //	page ── the program as it is typed ──▶ a worker with the engine ── diagnostics, colours ──▶ page
-//	     ── a search, a run, a goal ─────▶ a second, cancelable worker ── the result ─────────▶ page
+//	     ── a search ────────────────────▶ a spare, cancelable worker ── the verdict ─────────▶ page
+//	     ── a run, a goal ───────────────▶ the worker that found the verdict ── figures ──────▶ page
 //
 // The engine is package playground/engine, compiled to WebAssembly through playground/wasm
 // ([Sources.Compile]). The project contains no compiled files, so building the page needs the go
@@ -33,7 +34,7 @@ var assets embed.FS
 // scripts are the parts of the page's script, in dependency order.
 var scripts = []string{
 	"page.js", "engine.js", "paint.js", "editor.js", "settings.js", "share.js", "drafts.js", "program.js",
-	"picture.js", "execution.js", "why.js", "search.js", "main.js",
+	"arrows.js", "picture.js", "result.js", "execution.js", "why.js", "search.js", "main.js",
 }
 
 // Page returns the page that embeds m. The page opens with the user's last program, unless [With]

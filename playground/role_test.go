@@ -5,12 +5,6 @@ import (
 	"testing"
 )
 
-// fill enters a value in a field of the failure model.
-func (v *visit) fill(id, value string) {
-	v.Helper()
-	v.Run(`(e => { e.value = ` + quoted(value) + `; e.dispatchEvent(new Event("change")); })(document.getElementById(` + quoted(id) + `))`)
-}
-
 // Role names work in the settings, and the page shows no helper relation of a role or a queue.
 func TestRoles(t *testing.T) {
 	text, err := os.ReadFile("testdata/one_at_a_time.ded")

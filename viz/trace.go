@@ -106,6 +106,7 @@ type Message struct {
 	Label    string
 	Detail   string // the payload, such as the arguments
 	From, To string // nodes of the trace
+	Tuple    string // the Dedalus tuple without a time, or ""
 	Sent     int
 	// Arrives is the arrival time, or the intended arrival time of a lost message.
 	Arrives int
@@ -179,5 +180,6 @@ type Outcome struct {
 type Cell struct {
 	Node    string // or ""
 	Text    string
-	Missing bool // it violates the invariant: a required tuple is absent, or a forbidden one is present
+	Tuple   string // the Dedalus tuple with its time, or ""
+	Missing bool   // it violates the invariant: a required tuple is absent, or a forbidden one is present
 }

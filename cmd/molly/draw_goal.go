@@ -47,7 +47,7 @@ func (f *drawFlags) forGoal(t *tool, p *molly.Program, o molly.Options) (*molly.
 		}
 	}
 	switch {
-	case reached == nil && plain && f.lineage.isAnyPost() && hasPost(p.Datalog()) && hasMayClauses(q.Datalog()):
+	case reached == nil && plain && f.lineage.isAnyPost() && verification.HasPost(p.Datalog()) && hasMayClauses(q.Datalog()):
 		return modestly(t, p, o) // only a search finds the inputs that exercise the invariant
 	case reached == nil:
 	case reached[0].goal.Relation == reached[0].run.Program().Post:
@@ -144,13 +144,11 @@ func holdsSince(run *eval.Run, goal provenance.Goal) int {
 	return goal.Time
 }
 
-func hasPost(p *datalog.Program) bool { return p.HasInvariant() && p.Relations[p.Post].For == "" }
-
 // requiredPost returns the tuple of post that a run reaches last, of those that pre requires in some round.
 // The last one has the most of the protocol behind it.
 func requiredPost(run *eval.Run, time int) (last provenance.Goal, found bool) {
 	p := run.Program()
-	if !hasPost(p) {
+	if !verification.HasPost(p) {
 		return last, false
 	}
 	all := provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Time: time}}
@@ -169,7 +167,7 @@ func requiredPost(run *eval.Run, time int) (last provenance.Goal, found bool) {
 func (f *drawFlags) choosePost(
 	ctx context.Context, e *session, sc failure.Scenario,
 ) (failure.Scenario, []provenance.Goal, error) {
-	if !hasPost(e.Datalog()) {
+	if !verification.HasPost(e.Datalog()) {
 		return nil, nil, usageError("--lineage post: the spec has no rule for post; %sname a tuple, "+
 			"or draw a sometimes claim with --invariant CLAIM --lineage witness", suggestWait(e.Datalog()))
 	}

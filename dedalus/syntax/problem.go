@@ -161,6 +161,9 @@ func (c *Clause) stopped(err error) *Problem {
 		}
 	}
 	s := stuck{before: c.Tokens[:stop], after: c.Tokens[stop:], end: c.End}
+	if p := s.nonASCIIName(); p != nil {
+		return p
+	}
 	p := s.locate()
 	expected, hint := s.sugar()
 	p.Message = fmt.Sprintf("expected %s, found %s", cmp.Or(expected, s.expected()), s.found())

@@ -18,7 +18,7 @@ func SettingError(err error) string {
 	switch {
 	case errors.As(err, &missing):
 		return missingSetting(missing)
-	case errors.As(err, &none):
+	case errors.As(err, &none) && !none.Empty:
 		return "no nodes: none can be inferred from the facts; " +
 			"list them with --nodes a,b,c or in a directive\n" +
 			"The first column of every relation is its location, the node that holds the tuple: " +

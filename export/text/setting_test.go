@@ -18,6 +18,7 @@ func TestSettingError(t *testing.T) {
 	}{
 		{`p("a", 1)@1;`, dedalus.Settings{}, []string{"EOT and EFF are not set", "Pass --eot, --eff, or", "\n    // molly: eot=6 eff=3 crashes=0 nodes=a"}},
 		{`p("a", 1)@1;`, dedalus.Settings{EOT: new(4)}, []string{"EFF is not set", "Pass --eff, or", "eot=4"}},
+		{"// only a comment", dedalus.Settings{EOT: new(4), EFF: new(2)}, []string{"nothing to run: the program is empty"}},
 		{`p(1)@1;`, dedalus.Settings{EOT: new(4), EFF: new(2)}, []string{"no nodes: none can be inferred", "--nodes a,b,c"}},
 		{`p("a", 1)@1;`, dedalus.Settings{EOT: new(4), EFF: new(2), Nodes: []string{"a\a"}}, []string{`node "a\a"`, "\nList the nodes"}},
 		{"// molly: eot=4 eff=2\np(\"a\", 1)@1;", dedalus.Settings{Crashes: new(3)}, []string{"crashes"}},

@@ -42,7 +42,7 @@ class Drafts {
       this.key = Drafts.prefix + crypto.getRandomValues(new Uint32Array(2)).join("-");
     } else if (this.seen !== null) {
       const before = JSON.parse(this.seen);
-      if (JSON.stringify([before.files, before.settings]) === JSON.stringify([files, settings])) return;
+      if (JSON.stringify([before.main, before.files, before.settings]) === JSON.stringify([main, files, settings])) return;
     }
     const stored = JSON.stringify({ main, files, settings, saved: Date.now() });
     localStorage.setItem(this.key, stored);

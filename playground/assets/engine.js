@@ -78,8 +78,6 @@ class Engine {
     return answer;
   }
 
-  get busy() { return this.asked.size > 0; }
-
   // cancel ends what is asked: the worker, as nothing interrupts it. Another one begins.
   cancel(why = new Cancelled("cancelled")) {
     this.worker.onmessage = this.worker.onerror = null;

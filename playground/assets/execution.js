@@ -1,14 +1,14 @@
 // One execution: its picture, and its tuples at one time.
 const execution = {
-  engine: null,
-  project: null,
-  scenario: null,
-  ran: null,
+  search: null,
   time: 1,
   more: new Map(), // how many rows more are asked for, by the name of a table
 
-  begin(engine) {
-    this.engine = engine;
+  get run() { return this.search.result?.run ?? null; },
+  get ran() { return this.run?.ran ?? null; },
+
+  begin(search) {
+    this.search = search;
     this.filters = new viewer.Filters(byId("filters"), () => this.go(this.time));
     byId("time").oninput = () => this.go(Number(byId("time").value));
     byId("earlier").onclick = () => this.go(this.time - 1);
@@ -27,15 +27,19 @@ const execution = {
     });
     byId("save").onclick = () => {
       const image = byId("view-" + this.viewed).querySelector("svg");
-      if (image) download(base(this.project.main).replace(/\.ded$/, "") + "-" + this.viewed + ".svg", this.clean(image), "image/svg+xml");
+      if (image) download(base(this.search.result.project.main).replace(/\.ded$/, "") + "-" + this.viewed + ".svg", this.clean(image), "image/svg+xml");
     };
+  },
+
+  // offerSave enables Save for a figure, unless it is out of date: its file would have the name of the new program.
+  offerSave() {
+    byId("save").disabled = !this.ran || !this.search.current || !byId("view-" + this.viewed).querySelector("svg");
   },
 
   // clean is a picture as the engine made it.
   clean(image) {
     const copy = image.cloneNode(true);
     copy.removeAttribute("style");
-    for (const wide of copy.querySelectorAll(".wide")) wide.remove();
     for (const item of copy.querySelectorAll(".filtered")) item.setAttribute("opacity", "0.12");
     return new XMLSerializer().serializeToString(copy);
   },
@@ -43,14 +47,14 @@ const execution = {
   // remember stores the view in the URL's query. The fragment holds a shared program.
   remember() {
     if (!this.ran) return;
-    const view = { execution: byId("execution").value, tab: this.viewed, time: this.time };
-    if (this.viewed === "why" && why.before.length > 0) view.goal = why.before.at(-1);
+    const view = { execution: this.run.number, tab: this.viewed, time: this.time };
+    if (this.viewed === "why" && this.run.goals.length > 0) view.goal = this.run.goals.at(-1);
+    if (byId("full").checked) view.derivations = "all";
     viewer.replaceURL("?" + this.filters.query(view) + location.hash);
   },
 
   // forget drops the view, because another program is opened.
   forget() {
-    this.ran = null;
     this.filters.restore(new URLSearchParams());
     viewer.replaceURL(location.pathname + location.hash);
   },
@@ -60,16 +64,25 @@ const execution = {
     if (!this.ran) return;
     this.filters.restore(view);
     this.offerFilters();
+    byId("full").checked = view.get("derivations") === "all";
     if (["diagram", "lineage", "why"].includes(view.get("tab"))) this.view(view.get("tab"));
     this.go(Number.parseInt(view.get("time"), 10) || 1);
     if (view.has("goal")) await why.ask(view.get("goal"));
   },
 
-  offerFilters() { this.filters.offer(Object.keys(this.ran.nodes), this.ran.relations.map((r) => r.name)); },
+  offerFilters() { this.filters.offer(this.ran.nodes, this.ran.relations.map((r) => r.name)); },
 
-  async show(project, scenario) {
-    const ran = await this.engine.ask("run", { ...project, scenario });
-    Object.assign(this, { project, scenario, ran });
+  // show shows the run of the result, or nothing.
+  show() {
+    const { ran } = this;
+    const place = byId("ran");
+    byId("shown").style.minHeight = ran || !this.search.result ? "" : byId("shown").offsetHeight + "px"; // the page must not jump
+    place.hidden = !ran;
+    why.clear();
+    if (!ran) {
+      for (const id of ["view-diagram", "view-lineage", "kept", "violated", "cause", "happened", "tables"]) byId(id).replaceChildren();
+      return;
+    }
     byId("happened").replaceChildren(...(ran.words.length > 0 ? ran.words : ["no faults"]).map((text) => element("li", text)));
     byId("kept").textContent = ran.holds ? (ran.vacuous ? "The invariant holds vacuously." : "The invariant holds.") : "Violated:";
     byId("kept").className = ran.holds ? "good" : "bad";
@@ -83,10 +96,9 @@ const execution = {
     showOutput(byId("cause"), ran.cause);
     this.offerFilters();
     byId("thinned").hidden = !ran.thinned;
-    picture(byId("view-diagram"), ran.diagram, "space-time diagram", ofDiagram(ran.nodes));
-    if (ran.lineage) picture(byId("view-lineage"), ran.lineage, "lineage", ofLineage);
+    picture(byId("view-diagram"), ran.diagram, "space-time diagram");
+    if (ran.lineage) picture(byId("view-lineage"), ran.lineage, "lineage");
     else byId("view-lineage").replaceChildren(element("p", "No lineage to show: post is empty and the run has no violation."));
-    why.clear();
     this.view("diagram");
     byId("time").max = ran.eot;
     this.go(Math.min(this.time, ran.eot));
@@ -99,7 +111,7 @@ const execution = {
       byId("tab-" + v).setAttribute("aria-selected", String(v === name));
       byId("tab-" + v).tabIndex = v === name ? 0 : -1;
     }
-    byId("save").disabled = !byId("view-" + name).querySelector("svg");
+    this.offerSave();
     centre(name === "why" ? byId("why-picture") : byId("view-" + name));
     this.filters.apply(byId("views"));
     this.remember();

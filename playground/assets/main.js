@@ -1,23 +1,23 @@
 // The page.
 const live = new Engine(); // for what is asked at each keystroke
-const worker = new Engine(live); // for what takes longer
 
 const blank = {
   main: "program.ded",
   files: { "program.ded": byId("blank").textContent.trimStart() },
 };
 
-const program = new Program(live, worker, () => touched());
-execution.begin(worker);
-const search = new Search(worker, program, execution, () => keep());
+const program = new Program(live, () => search.spare, () => touched());
+const search = new Search(live, program, () => keep());
+execution.begin(search);
 why.begin(search);
 settings.begin();
 
 // state is all that an address shares.
-const state = () => ({
-  main: program.main, files: program.files, settings: settings.given,
-  verified: search.asked !== "" && search.verified !== null && search.asked === JSON.stringify(search.project), all: byId("all").checked,
-});
+const state = () => {
+  const { verdict, options } = search.current ?? {};
+  const searched = verdict ? options : { all: byId("all").checked };
+  return { main: program.main, files: program.files, settings: settings.given, verified: Boolean(verdict), ...searched };
+};
 
 // save stores the program for the next visit. Until one is open, the page's empty state must not
 // replace the stored one.
@@ -59,7 +59,7 @@ const keep = () => {
 // touched is what follows a change of the program or its setting.
 const touched = () => {
   if (program.main === "") return;
-  search.stale();
+  search.status();
   share.leave(state());
   keep();
   byId("examples").value = program.edited ? drafts.key : program.main;
@@ -70,28 +70,28 @@ settings.changed = () => {
   touched();
 };
 
+let openings = 0;
+
 // open shows a program, and verifies it where that was shared.
 const open = async (next, view = new URLSearchParams()) => {
   save();
   drafts.begin(next);
-  if (worker.busy) worker.cancel();
-  byId("results").hidden = true;
+  const turn = ++openings;
+  search.clear();
   if (!view.has("execution")) execution.forget();
-  search.asked = "";
-  search.verified = null;
   byId("all").checked = Boolean(next.all);
-  settings.given = { ...next.settings };
-  settings.whole = false;
-  settings.show();
+  settings.reset(next.settings);
   try {
     await program.open(next);
   } catch (error) {
     say(error.message);
     return;
   }
-  if (next.verified) await search.verify(Number(view.get("execution") ?? 1));
-  else if (view.get("execution") === "0") await search.run();
-  if (view.has("execution")) await execution.restore(view);
+  if (turn !== openings) return;
+  let result = null;
+  if (next.verified) result = await search.verify({ number: Number(view.get("execution") ?? 1), effort: next.effort });
+  else if (view.get("execution") === "0") result = await search.run();
+  if (view.has("execution") && result !== null && result === search.result) await execution.restore(view);
 };
 
 // instead shows another program, and offers the way back to one that was edited.
@@ -122,14 +122,49 @@ byId("discard").onclick = () => {
   });
 };
 byId("new").onclick = () => instead(blank, "Created a new program.");
-byId("file").onchange = async () => {
-  const list = [...byId("file").files];
-  if (list.length === 0) return;
+
+// picked reads the files that were picked in an input, by name.
+const picked = async (input) => {
   const files = {};
-  for (const f of list) files[f.name] = (await f.text()).replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
-  byId("file").value = "";
-  instead({ main: list[0].name, files }, "Opened " + list[0].name + ".");
+  for (const f of [...input.files]) files[f.name] = (await f.text()).replace(/^\uFEFF/, "").replace(/\r\n?/g, "\n");
+  input.value = "";
+  return files;
 };
+byId("file").onchange = async () => {
+  const files = await picked(byId("file"));
+  const [main] = Object.keys(files);
+  if (main) instead({ main, files }, "Opened " + main + ".");
+};
+
+// undoably changes the program's files, and offers the way back.
+const undoably = (words, change) => {
+  const before = { ...state(), draft: drafts.key, verified: false };
+  change();
+  say(words, "Undo", () => open(before));
+};
+byId("add").onclick = () => {
+  byId("adding").hidden = !byId("adding").hidden;
+  byId("added-name").focus();
+};
+byId("adding").onsubmit = (event) => {
+  event.preventDefault();
+  const name = byId("added-name").value.trim().replace(/(\.ded)?$/, ".ded");
+  if ([...program.editors.keys(), ...program.names ?? []].some((other) => base(other) === name)) {
+    say("The program already has a file " + name + ".");
+    return;
+  }
+  byId("adding").reset();
+  byId("adding").hidden = true;
+  program.add({ [name]: "" }).then(() => program.editors.get(program.shown).area.focus());
+};
+byId("added-file").onchange = async () => {
+  const files = await picked(byId("added-file"));
+  const names = Object.keys(files);
+  byId("adding").hidden = true;
+  if (names.length > 0) undoably("Added " + names.join(", ") + ".", () => program.add(files));
+};
+byId("remove").onclick = () => undoably("Removed " + base(program.shown) + ".", () => program.remove());
+byId("make-main").onclick = () => program.makeMain(program.shown);
 byId("download").onclick = () => {
   const editor = program.editors.get(program.shown);
   if (editor) download(base(editor.name), editor.text, "text/plain");

@@ -1,33 +1,39 @@
 // A picture of the engine, in SVG: what in it is a tuple can be asked about, by pointer and key.
-const picture = (place, svg, label, asks) => {
-  const image = new DOMParser().parseFromString(svg, "image/svg+xml").documentElement;
+const picture = (place, svg, label) => {
+  const image = document.importNode(new DOMParser().parseFromString(svg, "image/svg+xml").documentElement, true);
   image.setAttribute("aria-label", label);
   for (const part of image.querySelectorAll("g")) {
-    const goals = asks(part.dataset, part);
-    if (!goals || goals.length === 0) continue;
+    const goals = goalsOf(part);
+    if (goals.length === 0) continue;
     part.classList.add("ask");
-    part.setAttribute("tabindex", "0");
+    part.setAttribute("tabindex", part.classList.contains("label") ? "-1" : "0"); // its arrows are stops already
     part.setAttribute("role", "button");
     part.setAttribute("aria-label", "why " + goals.join(", "));
-    const line = part.querySelector("path");
-    if (line && line.getAttribute("fill") === "none") { // a thin line is hard to meet
-      const wide = line.cloneNode();
-      wide.setAttribute("class", "wide");
-      part.prepend(wide);
+  }
+  place.replaceChildren(image);
+  const arrows = new Arrows(image);
+  const pointedAt = (event) => {
+    const box = event.target.closest(".ask:not(.message)");
+    return box ? [box] : arrows.at(event.clientX, event.clientY);
+  };
+  const highlight = (part) => {
+    image.querySelector(".pointed")?.classList.remove("pointed");
+    part?.classList.add("pointed");
+  };
+  const explain = (parts) => {
+    const goals = [...new Set(parts.flatMap(goalsOf))];
+    if (goals.length > 0) why.ask(goals[0], goals);
+  };
+  const focused = (event) => [event.target.closest(".ask")].filter(Boolean);
+  image.addEventListener("pointermove", (event) => highlight(pointedAt(event)[0]));
+  image.addEventListener("pointerleave", () => highlight(null));
+  image.addEventListener("click", (event) => explain(event.detail === 0 ? focused(event) : pointedAt(event))); // a screen reader has no pointer
+  image.addEventListener("keydown", (event) => {
+    if ((event.key === "Enter" || event.key === " ") && !event.ctrlKey && !event.metaKey) {
+      event.preventDefault();
+      explain(focused(event));
     }
-  }
-  place.replaceChildren(document.importNode(image, true));
-  for (const part of place.querySelectorAll(".ask")) {
-    const goals = asks(part.dataset, part);
-    const ask = () => why.ask(goals[0], goals);
-    part.addEventListener("click", ask);
-    part.addEventListener("keydown", (event) => {
-      if (event.key === "Enter" || event.key === " ") {
-        event.preventDefault();
-        ask();
-      }
-    });
-  }
+  });
   const full = Number.parseFloat(image.getAttribute("width")) * 4 / 3 * 1.25; // points to pixels, a little larger than life
   place.firstElementChild.style.width = `min(${full}px, max(100%, ${full * 0.65}px))`;
 };
@@ -40,20 +46,11 @@ const centre = (place) => {
   place.scrollLeft += at.left + at.width / 2 - around.left - around.width / 2;
 };
 
-// Of a space-time diagram, messages are tuples at their receivers, when they arrive or should.
-const ofDiagram = (nodes) => ({ from, to, sent, arrives, read = arrives, messages }) => {
-  if (!messages || !(to in nodes) || !(from in nodes)) return null;
-  const time = /^\d+$/.test(read) ? Number(read) : Number(sent) + 1;
-  return JSON.parse(messages).map((m) => {
-    const open = m.indexOf("(");
-    const [name, rest] = open < 0 ? [m, ")"] : [m.slice(0, open), m.slice(open + 1)];
-    return name + "(" + nodes[to] + (rest === ")" ? "" : ", ") + rest + "@" + time;
-  });
-};
-
-// Of a lineage, goals are. In a causal slice, their titles have the times.
-const ofLineage = ({ label }, part) => {
+// goalsOf returns the tuples that a part of a picture shows. A diagram lists them. A box of a lineage has
+// one as its label or, in a causal slice, as its title.
+const goalsOf = (part) => {
+  if (part.dataset.tuples) return JSON.parse(part.dataset.tuples);
   const title = part.classList.contains("goal") ? part.querySelector("title")?.textContent : "";
-  const goal = [label, title].find((text) => text && /^[A-Za-z_][\w.?]*\(.*\)@\d+$/s.test(text));
-  return goal ? [goal] : null;
+  const goal = [part.dataset.label, title].find((text) => text && /^[A-Za-z_][\w.?]*\(.*\)@\d+$/s.test(text));
+  return goal ? [goal] : [];
 };

@@ -3,12 +3,12 @@
 class Program {
   constructor(engine, linter, changed) {
     this.engine = engine;
-    this.linter = linter; // another engine, that may be busy
+    this.linter = linter; // returns another engine, that may be busy
     this.changed = changed; // is called after each change
     this.editors = new Map(); // by name
     this.shipped = new Map(); // the texts of files of the library that were opened
     this.main = "";
-    this.names = []; // of the files of the program
+    this.names = null; // of the main file and its includes, or null until the engine has read them
     this.shown = "";
     this.revision = 0; // of the text
     this.checked = null; // what was last known
@@ -30,8 +30,12 @@ class Program {
   async open({ main, files = {} }) {
     this.editors.clear();
     byId("editors").replaceChildren();
-    this.main = main;
-    this.names = [main];
+    this.main = this.shown = main;
+    this.names = null;
+    if (this.checked) {
+      this.found([]);
+      byId("counted").textContent = "";
+    }
     for (const [name, text] of Object.entries(files)) this.edit(name, text);
     this.revision++;
     await this.show(main);
@@ -69,6 +73,43 @@ class Program {
     this.changed();
   }
 
+  // select shows a file at the user's request. A file that is no part of the program becomes the main one,
+  // so that the diagnostics and the verdict are always about the text in the editor.
+  select(name) {
+    if (this.isApart(name)) this.makeMain(name);
+    return this.show(name);
+  }
+
+  isApart(name) { return this.names !== null && !this.names.includes(name) && this.editors.has(name); }
+
+  makeMain(name) {
+    this.main = name;
+    this.names = null;
+    this.touch();
+  }
+
+  // add adds files beside the main one, or replaces those with the same names.
+  add(files) {
+    const directory = this.main.slice(0, this.main.lastIndexOf("/") + 1);
+    for (const [name, text] of Object.entries(files)) {
+      this.editors.get(directory + name)?.root.remove();
+      this.edit(directory + name, text);
+    }
+    this.names = null;
+    this.revision++;
+    return this.show(directory + Object.keys(files)[0]);
+  }
+
+  // remove removes the file that is shown.
+  remove() {
+    this.editors.get(this.shown).root.remove();
+    this.editors.delete(this.shown);
+    if (this.shown === this.main) [this.main] = this.editors.keys();
+    this.names = null;
+    this.revision++;
+    return this.show(this.main);
+  }
+
   touch() {
     this.revision++;
     this.tabs();
@@ -77,16 +118,21 @@ class Program {
   }
 
   tabs() {
-    const names = [...new Set([...this.names, ...this.editors.keys()])];
+    const own = [...this.editors.keys()].filter((name) => !this.shipped.has(name)); // first, so that they keep their places
+    const names = [...new Set([...own, ...this.names ?? [this.main], ...this.editors.keys()])];
     const files = this.files;
     byId("files").replaceChildren(...names.map((name) => {
-      const b = button(base(name), () => this.show(name));
+      const b = button(base(name), () => this.select(name));
       b.title = name + (this.shipped.has(name) && !(name in files) ? " (bundled)" : "");
       b.setAttribute("role", "tab");
       b.setAttribute("aria-selected", String(name === this.shown));
       b.classList.toggle("edited", name in files && this.shipped.has(name));
+      b.classList.toggle("main-file", name === this.main && names.length > 1);
       return b;
     }));
+    byId("make-main").hidden = this.shown === this.main;
+    byId("remove").hidden = !own.includes(this.shown) || this.editors.size < 2;
+    byId("verify").textContent = this.shown === this.main ? "Verify" : "Verify " + base(this.main);
   }
 
   project(settings) { return { main: this.main, files: this.files, settings }; }
@@ -100,11 +146,15 @@ class Program {
       for (let asked = null; asked !== this.question();) {
         asked = this.question();
         const { main, shown } = this;
-        const answer = await this.engine.ask("check", { ...this.project(settings.given), show: shown });
+        const answer = await this.engine.ask("check", { ...this.project(settings.words()), show: shown });
         if (main !== this.main || asked !== this.question()) continue;
         if (!this.checked) performance.mark("checked");
         this.checked = answer;
-        if (answer.sound) this.names = answer.files;
+        this.names = answer.sound ? answer.files : [...new Set([...this.names ?? [], ...answer.files])]; // an error can hide an include
+        if (this.isApart(shown)) {
+          this.makeMain(shown);
+          continue;
+        }
         this.tabs();
         this.editors.get(shown)?.paint.known(answer.classes, answer.spans);
         settings.known(answer);
@@ -128,7 +178,7 @@ class Program {
   lint = later(600, async () => {
     const asked = this.question();
     try {
-      const { findings } = await this.linter.ask("lint", this.project({}));
+      const { findings } = await this.linter().ask("lint", this.project({}));
       if (asked === this.question()) this.found(findings);
     } catch { // a search was cancelled, or the program has changed: it is asked again
     }

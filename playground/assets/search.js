@@ -1,123 +1,181 @@
-// The search for a verdict, and what it found.
+// The searches, and the result that is shown.
 class Search {
-  constructor(engine, program, execution, done) {
-    this.engine = engine;
+  result = null;
+  engines = []; // at most two: that of the result, and a spare one
+  // A search for the next result and a request about the shown one run side by side.
+  jobs = { search: null, view: null };
+  ending = null; // how the last job ended, if it was cancelled or failed: {text, key}
+
+  constructor(live, program, done) {
+    this.live = live;
     this.program = program;
-    this.execution = execution;
     this.done = done; // is called after each verdict
-    this.asked = ""; // the program and setting that what is shown is about, as JSON
-    this.verified = null; // the last verdict
-    this.running = false;
     byId("verify").onclick = () => this.verify();
-    this.further = null; // a larger effort, and the project that it applies to, as JSON
-    byId("further").onclick = () => this.searchFurther();
+    byId("further").onclick = () => this.verify({ effort: this.result.verdict.furtherEffort });
     byId("run").onclick = () => this.run();
     byId("cancel").onclick = () => this.cancel();
+    byId("execution").onchange = () => this.select(Number(byId("execution").value));
     byId("copy").onclick = () => navigator.clipboard.writeText(byId("verdict").textContent).then(() => say("Copied."), () => say("Copy failed: the browser denied clipboard access."));
   }
 
-  get project() {
-    const project = this.program.project({ ...settings.given });
-    return this.further?.project === JSON.stringify(project) ? { ...project, effort: this.further.effort } : project;
+  get project() { return this.program.project(settings.words()); }
+
+  // key identifies the program and the settings that the page has now.
+  get key() { return JSON.stringify(this.project); }
+
+  // current is the result, unless it is out of date.
+  get current() { return this.result?.key === this.key ? this.result : null; }
+
+  // spare is the engine that the result does not need.
+  get spare() {
+    const isSpare = (engine) => engine !== this.result?.engine;
+    if (!this.engines.some(isSpare)) this.engines.push(new Engine(this.live));
+    return this.engines.find(isSpare);
   }
 
-  /** Verifies again with a larger effort, which applies until the project changes. */
-  searchFurther() {
-    this.further = { project: JSON.stringify({ ...this.project, effort: undefined }), effort: this.verified.furtherEffort };
-    return this.verify();
-  }
-
-  // stale marks what is shown where the program or the setting is another one by now.
-  stale() {
-    const stale = this.asked !== "" && this.asked !== JSON.stringify(this.project);
+  // status shows the running jobs, and marks or removes whatever belongs to another program or other settings.
+  status() {
+    const stale = this.result !== null && !this.current;
+    if (this.ending?.key !== this.key) this.ending = null;
+    const job = this.jobs.search ?? this.jobs.view;
     byId("results").classList.toggle("stale", stale);
     byId("stale").hidden = !stale;
+    byId("further").disabled = stale;
+    byId("progress").textContent = job?.words ?? this.ending?.text ?? "";
+    byId("cancel").disabled = !job;
+    document.body.classList.toggle("running", Boolean(job));
+    execution.offerSave();
   }
 
-  // search does something that takes a while, with the buttons for it.
-  async search(words, act) {
-    if (this.running) this.engine.cancel();
-    const turn = this.turn = {};
-    this.running = true;
-    byId("cancel").disabled = false;
-    byId("progress").textContent = words;
-    document.body.classList.add("running");
+  // start runs a job instead of the previous one of its kind. The job gets a function that asks the engine
+  // about the project with a key. That function throws if the job is no longer wanted, so a late answer
+  // never reaches the page.
+  async start(kind, { engine, key }, words, act) {
+    const job = { engine, words };
+    const isWanted = () => this.jobs[kind] === job;
+    const tell = (progress) => {
+      job.words = progress.words + ", " + progress.seconds.toFixed(1) + " s";
+      this.status();
+    };
+    const ask = async (method, params) => {
+      const [outcome] = await Promise.allSettled([engine.ask(method, params, tell)]);
+      if (!isWanted()) throw new Cancelled();
+      if (outcome.status === "rejected") throw outcome.reason;
+      return outcome.value;
+    };
+    this.jobs[kind] = job;
+    this.ending = null;
+    this.status();
     try {
-      await act((p) => {
-        if (this.turn === turn) byId("progress").textContent = p.words + ", " + p.seconds.toFixed(1) + " s";
-      });
-      if (this.turn === turn) byId("progress").textContent = "";
+      await act(ask);
     } catch (error) {
-      if (this.turn === turn) byId("progress").textContent = error instanceof Cancelled ? "cancelled" : error.message;
-      if (error instanceof Failed && error.findings.length > 0) list(this.program, error.findings);
-    } finally {
-      if (this.turn === turn) {
-        this.running = false;
-        byId("cancel").disabled = true;
-        document.body.classList.remove("running");
-      }
+      if (isWanted()) this.fail(error, key);
     }
+    if (isWanted()) this.jobs[kind] = null;
+    this.status();
+  }
+
+  fail(error, key) {
+    const isCurrent = key === this.key;
+    this.ending = { text: (isCurrent ? "" : "before the last change: ") + error.message, key: this.key };
+    if (isCurrent && error.findings?.length > 0) this.program.found(error.findings);
+  }
+
+  stop(kind) {
+    this.jobs[kind]?.engine.cancel();
+    this.jobs[kind] = null;
   }
 
   cancel() {
-    if (this.running) this.engine.cancel();
-    if (this.further) this.further.effort = JSON.parse(this.asked || "{}").effort; // that of the verdict shown
+    this.stop("search");
+    this.stop("view");
+    this.ending = { text: "cancelled", key: this.key };
+    this.status();
   }
 
-  // verify shows the execution with a number, or else the first counterexample or witness.
-  verify(number = 1) {
-    const project = this.project;
-    const all = byId("all").checked;
-    return this.search("verifying", async (tell) => {
-      const verified = await this.engine.ask("verify", { ...project, all }, tell);
-      this.begin(project, verified);
-      this.say(verified);
+  // clear ends all jobs and removes the result, because another program is opened.
+  clear() {
+    this.stop("search");
+    this.ending = null;
+    this.show(null);
+  }
+
+  // verify shows the verdict, and then the execution with a number, or else the first counterexample or
+  // witness. A larger effort applies until the project changes. It returns the result, if there is one.
+  async verify({ number = 1, effort = this.current?.options.effort } = {}) {
+    settings.commit();
+    this.stop("search");
+    const { project, spare: engine, key } = this;
+    const options = { effort, all: byId("all").checked };
+    let result = null;
+    let drawn = null;
+    await this.start("search", { engine, key }, "verifying", async (ask) => {
+      result = new Result(project, options, await ask("verify", { ...project, ...options }), engine);
+      this.show(result);
       this.done();
       this.reveal();
-      const found = verified.witnesses ?? verified.found;
-      const shown = number === 0 || found[number - 1] ? number : Math.min(found.length, 1);
-      byId("execution").value = shown;
-      await this.execution.show(project, (found[shown - 1] || this.free).scenario);
-      this.reveal(); // the page may have been too short before
+      drawn = this.select(result.executions[number] ? number : Math.min(result.executions.length - 1, 1));
     });
+    await drawn;
+    if (result?.run && result === this.result) this.reveal(); // the page may have been too short before
+    return result;
   }
 
-  // run shows the execution without faults.
-  run() {
-    const project = this.project;
-    return this.search("running", async () => {
-      if (this.asked !== JSON.stringify(project)) this.begin(project, null);
-      byId("execution").value = 0;
-      await this.execution.show(project, this.free.scenario);
-      this.reveal();
+  // run shows the execution without faults. It returns the result, if there is one.
+  async run() {
+    settings.commit();
+    let result = this.current;
+    if (result) {
+      await this.select(0);
+    } else {
+      this.stop("search");
+      const next = new Result(this.project, {}, null, this.spare);
+      await this.start("search", next, "running", async (ask) => {
+        next.run = { number: 0, ran: await ask("run", next.about(0)), goals: [] };
+        result = next;
+        this.show(next);
+      });
+    }
+    if (result?.run && result === this.result) this.reveal();
+    return result;
+  }
+
+  // select shows another execution of the result.
+  async select(number) {
+    const { result } = this;
+    result.run = null;
+    execution.show();
+    byId("execution").value = number;
+    await this.start("view", result, "running", async (ask) => {
+      result.run = { number, ran: await ask("run", result.about(number)), goals: [] };
+      execution.show();
     });
+    if (result === this.result && !result.run && !this.jobs.view) byId("execution").value = ""; // so that it can be selected again
   }
 
   // reveal scrolls to the result if it begins low in the window, as it does below the editor on a phone.
   reveal() {
     const { top } = byId("results").getBoundingClientRect();
-    const typing = byId("editors").contains(document.activeElement) && JSON.stringify(this.project) !== this.asked;
+    const typing = byId("editors").contains(document.activeElement) && !this.current;
     if (!typing && top > 0.6 * innerHeight) scrollBy(0, top - byId("bar").offsetHeight);
   }
 
-  free = { name: "without faults", scenario: { omissions: [], crashes: [] } };
-
-  // begin shows what there is to choose from.
-  begin(project, verified) {
-    this.asked = JSON.stringify(project);
-    this.verified = verified;
-    byId("results").hidden = false;
-    byId("said-verdict").hidden = byId("words").hidden = !verified;
-    const found = verified ? verified.witnesses ?? verified.found : [];
-    const list = [this.free, ...found];
-    byId("execution").replaceChildren(...list.map((x, i) => {
+  // show replaces the result, which may be null.
+  show(result) {
+    this.stop("view");
+    this.result = result;
+    byId("results").hidden = !result;
+    byId("said-verdict").hidden = byId("words").hidden = !result?.verdict;
+    if (result?.verdict) this.say(result.verdict);
+    const placeholder = Object.assign(element("option", "select an execution"), { value: "", hidden: true });
+    byId("execution").replaceChildren(...(result?.executions ?? []).map((x, i) => {
       const o = element("option", i === 0 ? x.name : "#" + i + ": " + x.short + (x.alike > 1 ? ", and " + (x.alike - 1) + " symmetric" : ""));
       o.value = i;
       o.title = x.name;
       return o;
-    }));
-    byId("execution").onchange = () => this.search("running", () => this.execution.show(project, list[byId("execution").value].scenario));
-    this.stale();
+    }), placeholder);
+    execution.show();
+    this.status();
   }
 
   // say shows the verdict.

@@ -27,27 +27,34 @@ const share = {
     const { main } = state;
     const files = state.files || {};
     if (typeof main !== "string" || !Object.values(files).every((text) => typeof text === "string")) throw new Error("invalid program data");
-    return { main, files, settings: settings.sound(state.settings || {}), verified: Boolean(state.verified), all: Boolean(state.all) };
+    const effort = Number.isInteger(state.effort) && state.effort > 0 ? state.effort : undefined;
+    return { main, files, settings: settings.sound(state.settings || {}), verified: Boolean(state.verified), all: Boolean(state.all), effort };
   },
+
+  // A reload restores the tab's own state, and a new tab begins with the latest state of any tab.
+  storages: ["sessionStorage", "localStorage"],
 
   // keep keeps a state for the next visit, unless it is as in the address: what was kept before
   // may be the reader's own.
   keep(state) {
     if (location.hash && this.of(state) === this.addressedAs) return;
-    try {
-      localStorage.setItem(this.key, JSON.stringify({ ...state, first: this.first }));
-    } catch { // there is no such storage here
+    for (const storage of this.storages) {
+      try {
+        window[storage].setItem(this.key, JSON.stringify({ ...state, first: this.first }));
+      } catch { // there is no such storage here
+      }
     }
   },
 
   kept() {
-    try {
-      const text = localStorage.getItem(this.key);
-      const state = text ? JSON.parse(text) : null;
-      return state && (this.first === "" || state.first === this.first) ? { ...this.sound(state), draft: String(state.draft ?? "") } : null;
-    } catch {
-      return null;
+    for (const storage of this.storages) {
+      try {
+        const state = JSON.parse(window[storage].getItem(this.key));
+        if (state && (this.first === "" || state.first === this.first)) return { ...this.sound(state), draft: String(state.draft ?? "") };
+      } catch { // there is no such storage here, or its text is damaged
+      }
     }
+    return null;
   },
 
   // rescue turns the program that a page without drafts has kept into a draft.

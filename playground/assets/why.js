@@ -1,7 +1,6 @@
 // Why a tuple holds in the execution that is shown, or why it does not.
 const why = {
   search: null,
-  before: [], // what was asked before
 
   begin(search) {
     this.search = search;
@@ -11,18 +10,18 @@ const why = {
       if (goal) this.ask(goal);
     };
     byId("back").onclick = () => {
-      this.before.pop();
-      const goal = this.before.pop();
+      const [goal] = execution.run.goals.splice(-2);
       if (goal) this.ask(goal);
     };
     byId("full").onchange = () => {
-      const goal = this.before.pop();
+      const goal = execution.run.goals.pop();
       if (goal) this.ask(goal);
+      else execution.remember();
     };
   },
 
   clear() {
-    this.before = [];
+    byId("goal").value = "";
     byId("why-title").textContent = "Click a tuple in a table or diagram, or enter one: log(\"b\", _)@3 matches any second column at time 3.";
     byId("why-text").textContent = "";
     byId("why-picture").replaceChildren();
@@ -32,23 +31,27 @@ const why = {
 
   // ask explains a goal. Others are what else the same click could mean.
   ask(goal, others = []) {
+    const { result } = this.search;
+    const { run } = result;
+    this.clear();
+    this.say("", "");
     execution.view("why");
     byId("goal").value = goal;
-    return this.search.search("explaining", async () => {
-      const { project, scenario, engine } = execution;
+    return this.search.start("view", result, "explaining", async (ask) => {
       let because;
       try {
-        because = await engine.ask("why", { ...project, scenario, goal, full: byId("full").checked });
+        because = await ask("why", { ...result.about(run.number), goal, full: byId("full").checked });
       } catch (error) {
         if (!(error instanceof Failed)) throw error;
         this.say(error.message, "");
+        byId("back").disabled = run.goals.length < 2;
         return;
       }
-      this.before.push(goal);
-      byId("back").disabled = this.before.length < 2;
+      run.goals.push(goal);
+      byId("back").disabled = run.goals.length < 2;
       byId("others").replaceChildren(...others.filter((g) => g !== goal).map((g) => button(g, () => this.ask(g, others))));
       this.say((because.holds ? "Why " : "Why not ") + because.goal, because.text);
-      picture(byId("why-picture"), because.lineage, "lineage of " + because.goal, ofLineage);
+      picture(byId("why-picture"), because.lineage, "lineage of " + because.goal);
       execution.view("why");
       byId("view-why").scrollIntoView({ block: "nearest" });
     });

@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"errors"
+	"path"
 	"strings"
 
 	"molly"
@@ -22,7 +23,7 @@ type Asked struct {
 type Checked struct {
 	Sound    bool      `json:"sound"` // the program has no errors
 	Findings []Finding `json:"findings"`
-	Files    []string  `json:"files"` // the program's files; only the main file if it has errors
+	Files    []string  `json:"files"` // the main file and those that it includes, also if it has errors
 	Colours
 	Setting *Setting `json:"setting,omitempty"` // nil if the program has errors
 	Roles   string   `json:"roles,omitempty"`   // the program's roles, before the page's settings apply
@@ -51,11 +52,17 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 	if text, found := a.text(a.Show); found {
 		c.Colours = colours(text)
 	}
-	program, err := a.load(ctx)
+	files := a.fileSystem()
+	program, err := a.loadFrom(ctx, files)
 	var wrong *molly.LoadError
 	switch {
 	case errors.As(err, &wrong):
 		c.Findings = a.findings(wrong.Diagnostics)
+		for _, name := range files.opened {
+			if _, found := a.text(name); found && name != a.Main && path.Ext(name) != "" {
+				c.Files = append(c.Files, name)
+			}
+		}
 		return c, nil
 	case err != nil:
 		return c, err

@@ -22,14 +22,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"runtime/debug"
-
-	"molly"
 )
 
 // Engine answers requests, one at a time.
 type Engine struct {
-	key      string // cache key of question: the Project as JSON
-	question *molly.Question
+	key     string // cache key of problem: the Project as JSON
+	problem *problem
 }
 
 // Tell receives progress reports while a request runs.

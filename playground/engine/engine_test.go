@@ -129,7 +129,6 @@ func toUTF16(text string) func(from, to int) string {
 // Settings come from the page, then from the directive, and default to the failure-free run.
 func TestCheckSetting(t *testing.T) {
 	var e Engine
-	eot, nodes, bad := 9, "a,b", "a,,b"
 	p := simple
 	for _, c := range []struct {
 		project  Project
@@ -137,9 +136,11 @@ func TestCheckSetting(t *testing.T) {
 		want     string // or the problem
 	}{
 		{p, Settings{}, "⟨4,2,0⟩ a,b,c 64 admissible scenarios"},
-		{p, Settings{EOT: &eot, Nodes: &nodes}, "⟨9,2,0⟩ a,b 4 admissible scenarios"},
-		{p, Settings{Nodes: &bad}, "nodes: empty node name"},
-		{p, Settings{EFF: &eot, Crashes: &eot}, "EFF is 9, after the end of the run: EOT is 4\n(EOT: from the directive at delivery/simple.ded:3)"},
+		{p, Settings{"eot": "9", "nodes": "a,b"}, "⟨9,2,0⟩ a,b 4 admissible scenarios"},
+		{p, Settings{"nodes": "a,,b"}, "nodes: empty node name"},
+		{p, Settings{"pauses": "some"}, "pauses: some is not a number ≥ 0"},
+		{project(""), Settings{}, "nothing to run: the program is empty"},
+		{p, Settings{"eff": "9", "crashes": "9"}, "EFF is 9, after the end of the run: EOT is 4\n(EOT: from the directive at delivery/simple.ded:3)"},
 		{project(`p("a", "b")@1;`), Settings{}, "⟨2,1,0⟩ a "},
 		{project(`p(1)@1;`), Settings{}, "no nodes: none can be inferred from the facts; list them in the settings or in a directive. " +
 			"The first column of every relation is its location, the node that holds the tuple"},
@@ -210,9 +211,8 @@ func TestVerify(t *testing.T) {
 	if len(all.Found) != 1 || all.Found[0].Alike != 2 || !strings.Contains(all.Text, "The list is complete") {
 		t.Errorf("%+v", all)
 	}
-	zero := 0
 	p := simple
-	p.Settings.EFF = &zero
+	p.Settings = Settings{"eff": "0"}
 	if v := call[verified](t, &e, "verify", Wanted{p, false}); v.Kind != "certified" || len(v.Found) != 0 || !strings.Contains(v.Text, "bounds ⟨4,0,0⟩") {
 		t.Errorf("%+v", v)
 	}
@@ -251,7 +251,7 @@ func TestFailures(t *testing.T) {
 func TestRun(t *testing.T) {
 	var e Engine
 	x := call[Executed](t, &e, "run", Execution{simple, failure.NewScenario(failure.Omit("a", "b", 1)).Faults()})
-	if x.Holds || len(x.Violated) != 1 || x.Violated[0].Goal != `post("b", "hello")@4` || x.EOT != 4 || x.Nodes["b"] != `"b"` {
+	if x.Holds || len(x.Violated) != 1 || x.Violated[0].Goal != `post("b", "hello")@4` || x.EOT != 4 || x.Nodes[1] != "b" {
 		t.Errorf("%+v", x)
 	}
 	for _, r := range x.Relations {

@@ -3,10 +3,11 @@ package engine
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"io/fs"
+	"maps"
 	"path"
+	"slices"
 
 	"molly"
 	"molly/dedalus"
@@ -14,7 +15,6 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/numeral"
-	"molly/internal/base/setting"
 	"molly/protocols"
 )
 
@@ -29,66 +29,39 @@ type Project struct {
 	Effort int `json:"effort,omitempty"`
 }
 
-// Settings is the failure model set on the page. Unset fields come from the program's directive.
-type Settings struct {
-	EOT        *int  `json:"eot,omitempty"`
-	EFF        *int  `json:"eff,omitempty"`
-	Crashes    *int  `json:"crashes,omitempty"`
-	Delay      *int  `json:"delay,omitempty"`
-	Restarts   *int  `json:"restarts,omitempty"`
-	MaxFaults  *int  `json:"faults,omitempty"`
-	CrashUntil *int  `json:"crashUntil,omitempty"`
-	Pauses     *int  `json:"pauses,omitempty"`
-	Skew       *int  `json:"skew,omitempty"`
-	NoLoss     *bool `json:"noLoss,omitempty"`
-	Twice      *bool `json:"twice,omitempty"`
-	FIFO       *bool `json:"fifo,omitempty"`
-	Async      *bool `json:"async,omitempty"`
-	Reliable   *bool `json:"reliable,omitempty"`
+// Settings is the failure model set on the page. It has the keys and values of a directive, except that
+// nodes has the syntax of the flag, and roles that of "writer=w1,w2 store=s". Missing keys come from the
+// program's directive.
+type Settings map[string]string
 
-	// Lists, in the syntax of the command-line flags.
-	Nodes     *string `json:"nodes,omitempty"`     // a,b,c
-	Roles     *string `json:"roles,omitempty"`     // writer=w1,w2 store=s
-	Lossy     *string `json:"lossy,omitempty"`     // a->b,b->*
-	Crashable *string `json:"crashable,omitempty"` // a,b
-	Pausable  *string `json:"pausable,omitempty"`  // a,b
-}
+const rolesKey = "roles"
 
-// options converts the settings to molly.Options.
+// options converts the settings, except for the roles, to molly.Options.
 func (s Settings) options() (molly.Options, error) {
-	o := molly.Options{Solver: solver.CDCL} // as on the command line
-	setting.Copy(&o, s)
-	err := cmp.Or(
-		parseSetting("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),
-		parseSetting("lossy links", s.Lossy, func(text string) error { return set(&o.Lossy)(failure.ParseLinks(text)) }),
-		parseSetting("crashable nodes", s.Crashable, func(text string) error { return set(&o.Crashable)(failure.ParseNodeSet(text)) }),
-		parseSetting("pausable nodes", s.Pausable, func(text string) error { return set(&o.Pausable)(failure.ParseNodeSet(text)) }),
-	)
-	return o, err
-}
-
-// parseSetting calls parse on text, if it is set, and labels the error.
-func parseSetting(what string, text *string, parse func(string) error) error {
-	if text == nil {
-		return nil
+	var given dedalus.Settings
+	for _, key := range slices.Sorted(maps.Keys(s)) {
+		var err error
+		switch key {
+		case rolesKey:
+		case "nodes":
+			given.Nodes, err = failure.ParseNodes(s[key])
+		default:
+			err = given.Set(key, s[key])
+		}
+		if err != nil {
+			return molly.Options{}, &Failure{Message: key + ": " + err.Error()}
+		}
 	}
-	if err := parse(*text); err != nil {
-		return &Failure{Message: what + ": " + err.Error()}
-	}
-	return nil
-}
-
-// set returns a function that stores a parsed value in option and passes its error on.
-func set[T any](option **T) func(T, error) error {
-	return func(value T, err error) error {
-		*option = &value
-		return err
-	}
+	return molly.Options{Solver: solver.CDCL}.With(given), nil // the solver of the command line
 }
 
 // load loads the program. An unmodified bundled protocol gets its command-line name.
 func (p Project) load(ctx context.Context, definitions ...string) (*molly.Program, error) {
-	program, err := molly.Sources{FS: p.fileSystem(), Define: definitions}.Load(ctx, p.Main)
+	return p.loadFrom(ctx, p.fileSystem(), definitions...)
+}
+
+func (p Project) loadFrom(ctx context.Context, files fs.FS, definitions ...string) (*molly.Program, error) {
+	program, err := molly.Sources{FS: files, Define: definitions}.Load(ctx, p.Main)
 	if err != nil {
 		return nil, err
 	}
@@ -110,38 +83,6 @@ func (p Project) bundledName(program *molly.Program) (name string, known bool) {
 	return p.Main[:len(p.Main)-len(path.Ext(p.Main))], true
 }
 
-// ask returns the project's verification problem, reusing the previous one if the project is
-// unchanged.
-func (e *Engine) ask(ctx context.Context, p Project) (*molly.Question, error) {
-	return e.askReporting(ctx, p, nil)
-}
-
-// askReporting is ask with progress reports.
-func (e *Engine) askReporting(ctx context.Context, p Project, tell Tell) (*molly.Question, error) {
-	asked, err := json.Marshal(p)
-	if err != nil {
-		return nil, err
-	}
-	if e.question != nil && e.key == string(asked) {
-		return e.question, nil
-	}
-	program, err := p.load(ctx)
-	if err != nil {
-		return nil, err
-	}
-	program, o, err := p.configured(ctx, program)
-	if err != nil {
-		return nil, err
-	}
-	how := molly.ChooseOptions{Effort: p.effort(), Modest: true, Progress: steps(tell)}
-	q, err := program.Choose(ctx, o, how)
-	if err != nil {
-		return nil, err
-	}
-	e.key, e.question = string(asked), q
-	return q, nil
-}
-
 // defaultEffort is small, because WebAssembly is several times slower than the command line.
 const defaultEffort = 5
 
@@ -150,7 +91,7 @@ func (p Project) effort() int { return cmp.Or(max(p.Effort, 0), defaultEffort) }
 // configured returns the program with the page's roles, and the page's other settings.
 func (p Project) configured(ctx context.Context, program *molly.Program) (*molly.Program, molly.Options, error) {
 	o, err := p.Settings.options()
-	if err == nil && p.Settings.Roles != nil {
+	if err == nil && p.Settings[rolesKey] != "" {
 		program, err = p.resized(ctx)
 	}
 	return program, o, err
@@ -166,7 +107,7 @@ func failed(err error) *Failure {
 		return known
 	case errors.As(err, &load):
 		return &Failure{Message: numeral.Count(len(load.Diagnostics.Errors()), "error") + " in the program"}
-	case errors.As(err, &noNodes):
+	case errors.As(err, &noNodes) && !noNodes.Empty:
 		return &Failure{Message: "no nodes: none can be inferred from the facts; list them in the settings or in a directive. " +
 			"The first column of every relation is its location, the node that holds the tuple"}
 	}
@@ -177,12 +118,16 @@ func failed(err error) *Failure {
 type overlayFS struct {
 	files map[string]string
 	fs.FS
+	opened []string // the names of the files that were requested, in order
 }
 
-func (p Project) fileSystem() fs.FS { return overlayFS{p.Files, protocols.Library()} }
+func (p Project) fileSystem() *overlayFS { return &overlayFS{files: p.Files, FS: protocols.Library()} }
 
 // Open implements fs.FS.
-func (d overlayFS) Open(name string) (fs.File, error) {
+func (d *overlayFS) Open(name string) (fs.File, error) {
+	if !slices.Contains(d.opened, name) {
+		d.opened = append(d.opened, name)
+	}
 	if text, known := d.files[name]; known {
 		return &file{name: name, text: text}, nil
 	}

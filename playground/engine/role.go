@@ -13,7 +13,7 @@ import (
 // an error is reported as one of the setting.
 func (p Project) resized(ctx context.Context) (*molly.Program, error) {
 	var definitions []string
-	for rest := strings.TrimSpace(*p.Settings.Roles); rest != ""; {
+	for rest := strings.TrimSpace(p.Settings[rolesKey]); rest != ""; {
 		n := dedalus.SettingLength(rest)
 		definitions = append(definitions, dedalus.RolePrefix+rest[:n])
 		rest = strings.TrimSpace(rest[n:])
@@ -29,7 +29,7 @@ func (p Project) resized(ctx context.Context) (*molly.Program, error) {
 	return program, err
 }
 
-// formatRoles formats a program's roles in the syntax of [Settings.Roles].
+// formatRoles formats a program's roles in the syntax of [Settings].
 func formatRoles(p *molly.Program) string {
 	var list []string
 	for _, r := range p.Roles() {

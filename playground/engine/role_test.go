@@ -17,7 +17,7 @@ never("a client is asked") :- ask(N, _), client(N);`)
 		{"client", "", "", "roles: write a role and its nodes, such as writer=w1,w2"},
 		{"client=a client=b", "", "", "roles: client is already given as a"},
 	} {
-		p.Settings = Settings{Roles: &c.roles, Crashable: new("client")}
+		p.Settings = Settings{"roles": c.roles, "crashable": "client"}
 		got := call[Checked](t, &Engine{}, "check", Asked{Project: p})
 		if !got.Sound || got.Problem != c.problem || got.Roles != "server=s client=c1,c2" {
 			t.Errorf("%s: sound %v, problem %q, roles %q", c.roles, got.Sound, got.Problem, got.Roles)

@@ -7,7 +7,6 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/base/meter"
 	"molly/internal/explain/focus"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -35,11 +34,11 @@ type Executed struct {
 	Cause    string `json:"cause"`
 	// Diagram is the space-time diagram. Lineage explains the violation, or else the claims that the run
 	// reaches or the tuples of post; it is "" if there are none. Both are SVG.
-	Diagram   string            `json:"diagram"`
-	Thinned   bool              `json:"thinned"` // the diagram shows only the messages that the outcome depends on
-	Lineage   string            `json:"lineage"`
-	Relations []Relation        `json:"relations"`
-	Nodes     map[string]string `json:"nodes"` // each node's name as a Dedalus literal
+	Diagram   string     `json:"diagram"`
+	Thinned   bool       `json:"thinned"` // the diagram shows only the messages that the outcome depends on
+	Lineage   string     `json:"lineage"`
+	Relations []Relation `json:"relations"`
+	Nodes     []string   `json:"nodes"`
 }
 
 // Goal is a violating tuple that the page can ask to explain.
@@ -70,27 +69,21 @@ const maxMessages = 300
 
 // run runs one scenario.
 func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error) {
-	q, err := e.ask(ctx, x.Project)
+	s, sc, err := e.stageOf(ctx, x)
 	if err != nil {
 		return nil, err
 	}
-	sc, err := q.Scenario(x.Scenario.Scenario()...)
-	if err != nil {
-		return nil, err
-	}
+	q := s.Question
 	ran, err := q.Run(ctx, sc)
 	if err != nil {
 		return nil, x.inProgram(q, err)
 	}
 	out := &Executed{
 		Name: sc.String(), Words: sc.Summary(), Command: q.Subject().Command("run", sc), EOT: q.Spec.EOT,
-		Holds: len(ran.Violated) == 0, Vacuous: ran.Vacuous, Violated: []Goal{}, Nodes: map[string]string{},
+		Holds: len(ran.Violated) == 0, Vacuous: ran.Vacuous, Violated: []Goal{}, Nodes: q.Nodes,
 	}
 	for _, v := range focus.Order(q.Datalog(), ran.Violated) {
 		out.Violated = append(out.Violated, Goal{v.Describe(q.Datalog()), q.Datalog().FormatFact(v.Goal().Fact)})
-	}
-	for _, n := range q.Nodes {
-		out.Nodes[n] = datalog.FormatArgs([]datalog.Value{datalog.String(n)})
 	}
 	out.Relations = relations(ran.Run)
 	subject := view.Subject{Run: ran}
@@ -101,7 +94,7 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 			return nil, err
 		}
 		out.Conflict, out.Cause = why.Conflict, why.Cause
-		out.Diagram, out.Lineage = string(svg.Write(why.Diagram)), string(svg.Write(why.Lineage))
+		out.Diagram, out.Lineage = clickable(why.Diagram), string(svg.Write(why.Lineage))
 		return out, nil
 	}
 	out.Thinned = len(ran.Run.Messages()) > maxMessages
@@ -109,11 +102,9 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 	if err != nil {
 		return nil, err
 	}
-	out.Diagram = string(svg.Write(diagram))
+	out.Diagram = clickable(diagram)
 	if q.Datalog().HasInvariant() {
-		limited, cancel := meter.WithLimit(ctx, meter.Work(x.effort())*meter.Second)
-		defer cancel()
-		subject.Conclusion, _ = q.Conclude(limited) // after an error, the figure has the cut of this run
+		subject.Conclusion = s.conclude(ctx, x.effort())
 	}
 	picture, err := subject.GoodOutcome(ctx)
 	if picture != nil {

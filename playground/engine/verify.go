@@ -52,10 +52,11 @@ type Found struct {
 
 // verify searches for counterexamples.
 func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, error) {
-	q, err := e.askReporting(ctx, w.Project, tell)
+	p, err := e.ask(ctx, w.Project, tell)
 	if err != nil {
 		return nil, err
 	}
+	q := p.question
 	search := verification.Default()
 	search.All, search.Group = w.All, w.All
 	search.Effort = w.Project.effort()

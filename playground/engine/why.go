@@ -30,14 +30,11 @@ const maxDepth = 100
 
 // why explains a tuple.
 func (e *Engine) why(ctx context.Context, w Why, _ Tell) (*Because, error) {
-	q, err := e.ask(ctx, w.Project)
+	s, sc, err := e.stageOf(ctx, w.Execution)
 	if err != nil {
 		return nil, err
 	}
-	sc, err := q.Scenario(w.Scenario.Scenario()...)
-	if err != nil {
-		return nil, err
-	}
+	q := s.Question
 	goal, err := q.Goal(w.Goal)
 	if err != nil {
 		return nil, err

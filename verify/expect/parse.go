@@ -320,7 +320,7 @@ func (l *line) inputs(ctx context.Context, e *Expectation, p *dedalus.Program, w
 func (l *line) settingError(whole word, err error) {
 	var none *dedalus.NoNodesError
 	switch {
-	case errors.As(err, &none):
+	case errors.As(err, &none) && !none.Empty:
 		l.fail(whole, "no nodes: none are listed, and none can be inferred from the facts",
 			"write `nodes=a,b,c`; the first column of a fact is its node, as in `p(\"a\", 1)@1;`")
 	default:

@@ -241,6 +241,7 @@ type outcomeCell struct {
 	lines   []string
 	missing bool
 	text    string
+	tuples  []string
 	first   int // the index of its first line in the lane
 }
 
@@ -315,6 +316,9 @@ func spanning(cells []viz.Cell) (list []viz.Cell) {
 // outcomeCell wraps a cell for its lane, or else for the whole width.
 func (d *diagram) outcomeCell(c viz.Cell, room func(lane int) float64) outcomeCell {
 	cell := outcomeCell{lane: -1, missing: c.Missing, text: c.Text}
+	if c.Tuple != "" {
+		cell.tuples = []string{c.Tuple}
+	}
 	lane, located := d.lane[c.Node]
 	switch {
 	case located:

@@ -54,7 +54,7 @@ func (d *diagram) cell(r outcomeRow, c outcomeCell, top float64, lanes int) {
 		shapes = append(shapes, scene.Text{String: line, At: scene.Point{X: left + 1.2*d.size, Y: y + 1.25*float64(k)*d.size}, Size: d.size, Bold: c.missing, Colour: colour})
 	}
 	d.add(scene.Item{
-		Class: class, Title: r.name + "(" + c.text + ")", Shapes: shapes,
+		Class: class, Title: r.name + "(" + c.text + ")", Shapes: shapes, Tuples: c.tuples,
 		Data: []scene.Attribute{{Name: "outcome", Value: r.name}, {Name: "node", Value: c.node}},
 	})
 }

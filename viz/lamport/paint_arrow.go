@@ -96,13 +96,29 @@ func (d *diagram) arrow(a *arrow) {
 		title += " " + strings.Join(causes, " ")
 	}
 	d.add(scene.Item{
-		Class: class, Title: strings.TrimRight(title, " "), Shapes: shapes,
+		Class: class, Title: strings.TrimRight(title, " "), Shapes: shapes, Tuples: tuplesOf(a),
 		Data: []scene.Attribute{
 			{Name: "from", Value: from}, {Name: "to", Value: target}, {Name: "sent", Value: strconv.Itoa(a.sent)},
 			{Name: "arrives", Value: arrival(a)}, {Name: "messages", Value: string(list)},
 		},
 		Edge: &scene.Edge{From: origin, To: to, Label: strings.Join(a.lines, "\n"), Route: a.path, Style: pen, Arrow: !a.lost},
 	})
+}
+
+// tuplesOf returns the messages of some arrows as tuples, at the times at which they arrive or should.
+func tuplesOf(arrows ...*arrow) (tuples []string) {
+	for _, a := range arrows {
+		time := a.arrives
+		if a.lost {
+			time = a.sent + 1
+		}
+		for _, m := range a.messages {
+			if m.Tuple != "" {
+				tuples = append(tuples, m.Tuple+"@"+strconv.Itoa(time))
+			}
+		}
+	}
+	return tuples
 }
 
 // name returns the graph ID of the end of an arrow that does not arrive.
@@ -184,5 +200,5 @@ func (d *diagram) tag(t tag) {
 	if len(t.arrows) == 1 {
 		data = append(data, scene.Attribute{Name: "receiver", Value: d.Nodes[t.arrows[0].to]})
 	}
-	d.add(scene.Item{Class: "label", Data: data, Shapes: shapes})
+	d.add(scene.Item{Class: "label", Data: data, Tuples: tuplesOf(t.arrows...), Shapes: shapes})
 }

@@ -104,15 +104,21 @@ func (s Subject) GoodOutcome(ctx context.Context) (*scene.Scene, error) {
 	return s.Lineage(ctx, goals, lineage.Options{Style: scene.Style{Width: screenWidth}, Fold: lineage.Readable})
 }
 
-// mainGoal keeps the goal that the counterexample lacks, or else the one that has the most of the protocol behind it.
+// mainGoal keeps the goal whose routes the conclusion has, or that the counterexample lacks, or else the one that has
+// the most of the protocol behind it.
 // The routes to several goals would omit each run that excuses one of them, such as those in which the sender crashes.
 func (s Subject) mainGoal(goals []provenance.Goal) []provenance.Goal {
 	if goals == nil {
 		return nil
 	}
-	if v := conclusion.VerdictOf(s.Conclusion); v != nil && v.Counterexample != nil {
-		isLacking := func(g provenance.Goal) bool { return slices.Equal(g.Args, v.Violated.Args) }
-		if i := slices.IndexFunc(goals, isLacking); i >= 0 {
+	var preferred []datalog.Fact
+	if v := conclusion.VerdictOf(s.Conclusion); v != nil && v.Routes != nil {
+		preferred = v.Routes.Goal
+	} else if v != nil && v.Counterexample != nil {
+		preferred = []datalog.Fact{v.Violated}
+	}
+	for i, g := range goals {
+		if slices.ContainsFunc(preferred, func(f datalog.Fact) bool { return slices.Equal(f.Args, g.Args) }) {
 			return goals[i : i+1]
 		}
 	}

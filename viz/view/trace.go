@@ -39,6 +39,7 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 			Label: p.SourceName(m.Relation), Detail: datalog.FormatArgs(m.Args[1:]), From: lane(&t, run, m.From), To: lane(&t, run, m.To),
 			Sent: m.Sent, Arrives: m.Sent + 1, Faint: (matters != nil && !matters[keyOf(m)]) || m.Sent >= decided,
 		}
+		drawn.Tuple = datalog.FormatTuple(drawn.Label, m.Args)
 		drawn.Brief = kindOf(p, m, kinds[m.Relation])
 		for _, d := range run.Deliveries(m) {
 			t.Messages = append(t.Messages, delivered(drawn, d))
@@ -236,19 +237,20 @@ func outcomes(judged *verify.Judged) []viz.Outcome {
 	var list []viz.Outcome
 	for _, r := range relations {
 		o := viz.Outcome{Name: p.Relations[r].Name}
-		cell := func(tuple []datalog.Value, missing bool, when string) {
+		cell := func(tuple []datalog.Value, time int, missing bool, when string) {
 			node, text, _ := About(run.Nodes(), tuple)
 			if text == "" {
 				text = node
 			}
 			text += when
-			o.Cells = append(o.Cells, viz.Cell{Node: node, Text: text, Missing: missing})
+			fact := p.FormatFact(datalog.Fact{Relation: r, Args: tuple, Time: time})
+			o.Cells = append(o.Cells, viz.Cell{Node: node, Text: text, Tuple: fact, Missing: missing})
 		}
 		when := ""
 		forbidden := r == p.Never || p.TransientNamed(o.Name) != nil
 		if !forbidden {
 			for _, h := range run.Outcomes(r) {
-				cell(h.Tuple, false, "")
+				cell(h.Tuple, run.EOT(), false, "")
 			}
 		}
 		for _, v := range violated {
@@ -256,7 +258,7 @@ func outcomes(judged *verify.Judged) []viz.Outcome {
 				if forbidden {
 					when = fmt.Sprint(violatedAt, v.Time)
 				}
-				cell(v.Args, true, when)
+				cell(v.Args, v.Time, true, when)
 			}
 		}
 		list = append(list, o)

@@ -62,7 +62,12 @@ func defaultInvariant(u *unit.Unit) {
 			fmt.Sprintf("write the invariant as pre and post, such as `post(%s) :- good(%s);`, with `pre(%s) :- …;` as the precondition", args, args, args))
 		return
 	}
-	if len(persistent) == 0 && !u.HasClaims() && !u.Failed() {
+	switch {
+	case len(persistent) > 0 || u.HasClaims() || u.Failed():
+	case len(u.Clauses) == 0:
+		u.Warn(beginning(u), "unjudged", "this program is empty: it has no facts or rules",
+			"begin with a fact, such as `bcast(\"a\", \"hello\")@1;`")
+	default:
 		u.Warn(beginning(u), "unjudged", "this program has no invariant",
 			"write a never rule, define pre and post, or persist a relation: `log(X, Y)@next :- log(X, Y);`")
 	}

@@ -29,6 +29,7 @@ func (c *chart) stacked(time int, last bool) []Chip {
 				stack[top].Removes = stack[top].Removes || next.Removes
 				stack[top].Text = joined(stack[top].Text, next.Text)
 				stack[top].Faults = strings.TrimSpace(stack[top].Faults + " " + next.Faults)
+				stack[top].Tuples = slices.Concat(stack[top].Tuples, next.Tuples)
 			default:
 				stack = append(stack, next)
 			}
@@ -45,7 +46,7 @@ func (c *chart) selfMessages() (list []Chip) {
 			text := strings.TrimSpace(m.Label + " → " + m.To + " " + m.Fate)
 			list = append(list, Chip{
 				Nodes: []string{m.From}, Time: m.Sent, Text: text, Class: "input",
-				Faults: m.Faults, Marked: m.Marked, Signed: m.Signed,
+				Faults: m.Faults, Tuples: factsOf(m), Marked: m.Marked, Signed: m.Signed,
 			})
 		}
 	}
@@ -81,6 +82,7 @@ func (c *chart) interleave(stacks [][]Chip) (list []Chip) {
 				list[last].Marked == next.Marked && next.Class != "fault" && next.Class != "input" && next.Operation == 0 &&
 				c.crossings(c.x(list[last].Nodes[0]), c.x(next.Nodes[0])) == 0 {
 				list[last].Nodes = append(slices.Clip(list[last].Nodes), next.Nodes...)
+				list[last].Tuples = slices.Concat(list[last].Tuples, next.Tuples)
 			} else {
 				list = append(list, next)
 			}
@@ -160,6 +162,7 @@ func (c *chart) chip(ch Chip) {
 	c.boxes = append(c.boxes, scene.Item{
 		Class: class, Title: fmt.Sprintf("%s %s@%d", ch.Text, strings.Join(ch.Nodes, ", "), ch.Time),
 		Data:   Attributes("node", ch.Nodes[0], "time", strconv.Itoa(ch.Time), "faults", ch.Faults),
+		Tuples: ch.Tuples,
 		Shapes: append(shapes, c.Text(text, b.Centre().X-text.W/2, b.Y0+0.15*c.Em)...),
 		Node:   &scene.Node{ID: fmt.Sprint("box ", len(c.boxes)), Label: ch.Text, Box: b, Form: "box", Style: frame},
 	})

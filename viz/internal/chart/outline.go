@@ -184,6 +184,7 @@ func (c *outline) box(r Row, nodes, anchored []string, text Block, b scene.Box) 
 	c.boxes = append(c.boxes, scene.Item{
 		Class: class, Title: fmt.Sprintf("%s %s@%d", r.Text, strings.Join(nodes, ", "), r.Time),
 		Data:   Attributes("node", cmp.Or(nodes...), "time", strconv.Itoa(r.Time), "faults", r.Faults),
+		Tuples: r.Tuples,
 		Shapes: slices.Concat(shapes, c.Text(text, b.Centre().X-text.W/2, b.Y0+0.17*c.Em)),
 		Node:   &scene.Node{ID: fmt.Sprint("box ", len(c.boxes)), Label: r.Text, Box: b, Form: "box", Style: frame},
 	})

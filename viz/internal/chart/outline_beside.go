@@ -34,7 +34,7 @@ func (c *outline) rowBesideLifelines(r Row) float64 {
 	c.bottom = max(last.Y1, level+c.deepest(r.remote())+0.4*c.Em)
 	textBottom := last.Y1
 	last.Y0 += 0.17 * c.Em
-	write := func(prefix, words string, ink scene.Colour) {
+	write := func(prefix, words string, ink scene.Colour, tuples ...string) {
 		if words == "" {
 			return
 		}
@@ -43,10 +43,10 @@ func (c *outline) rowBesideLifelines(r Row) float64 {
 		if last.X1 > right {
 			last = Box(left+0.3*c.Em, textBottom+0.15*c.Em, text.W, text.H)
 		}
-		c.label(text, last.X0, last.Y0, false, nil)
+		c.label(text, last.X0, last.Y0, false, nil, tuples...)
 		textBottom = max(textBottom, last.Y1)
 	}
-	write(on, r.Label, c.inkOf(r.Messages...))
+	write(on, r.Label, c.inkOf(r.Messages...), factsOf(r.Messages...)...)
 	write("", r.Context, c.Soft)
 	c.bottom = max(c.bottom, textBottom)
 	c.marks(r, level, left)

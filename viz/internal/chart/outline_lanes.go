@@ -59,11 +59,13 @@ func (c *outline) rowOnLifelines(r Row) float64 {
 		}
 		c.box(r, nodes, c.toAnchor(r, nodes, b), p.text, lowered(b))
 	}
-	for _, words := range []remark{p.label, p.context} {
+	write := func(words remark, tuples ...string) {
 		if words.text.Lines != nil {
-			c.label(words.text, words.box.X0, words.box.Y0+y, false, nil)
+			c.label(words.text, words.box.X0, words.box.Y0+y, false, nil, tuples...)
 		}
 	}
+	write(p.label, factsOf(r.Messages...)...)
+	write(p.context)
 	box := lowered(p.boxes[0])
 	c.arrowsTo(box, r, y)
 	return box.Centre().Y
@@ -84,7 +86,7 @@ func (c *outline) arrowsOnLifelines(r Row) float64 {
 	label := c.labelAbove(r, room.Centre().X, -0.35*c.Em)
 	y := c.bottom - label.box.Y0
 	c.bottom = y + room.Y1 + 0.25*c.Em // the number of the round is taller than an arrow
-	c.label(label.text, label.box.X0, label.box.Y0+y, false, nil)
+	c.label(label.text, label.box.X0, label.box.Y0+y, false, nil, factsOf(r.Messages...)...)
 	for _, m := range r.remote() {
 		level := y + c.depth(m, r.Messages)
 		c.arrow(m, Point(c.x(m.From), level), Point(c.x(m.To), level))

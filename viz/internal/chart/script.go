@@ -63,6 +63,7 @@ type Message struct {
 	Sent, Arrives int
 	Label         string
 	Tuple         string // as Dedalus text without the receiver, for the web pages
+	Fact          string // the whole tuple, at the time at which the receiver reads it or should
 	// Fate describes a loss or a late arrival. Messages share an arrow only if it is equal.
 	Fate   string
 	Faults string
@@ -109,6 +110,7 @@ type Chip struct {
 	Text   string
 	Class  string // change, change violating, remark, note, input or fault
 	Faults string
+	Tuples []string // see [scene.Item]
 	Marked bool
 	Framed bool // it is an event from outside
 	Signed bool // the text begins with the sign of an input, which the legend then explains

@@ -17,7 +17,8 @@ type arrow struct {
 	labels   []string
 	text     string // the labels, joined
 	tuples   []string
-	causes   string // the faults, joined
+	others   []*Message // those after the first
+	causes   string     // the faults, joined
 	// crosses is set if the receiver sends a message of the same round further down.
 	crosses bool
 }
@@ -39,6 +40,8 @@ func (c *chart) arrows(time int) (list []*arrow) {
 		})
 		if i < 0 {
 			i, list = len(list), append(list, &arrow{Message: s})
+		} else {
+			list[i].others = append(list[i].others, s)
 		}
 		list[i].labels = append(list[i].labels, s.Label)
 		list[i].tuples = append(list[i].tuples, s.Tuple)
@@ -99,6 +102,23 @@ func (w wave) reaches(other wave) bool {
 func (w wave) messages() (list []*Message) {
 	for _, a := range w {
 		list = append(list, a.Message)
+	}
+	return list
+}
+
+// facts returns the tuples of all messages of a wave.
+func (w wave) facts() (list []string) {
+	for _, a := range w {
+		list = slices.Concat(list, factsOf(a.Message), factsOf(a.others...))
+	}
+	return list
+}
+
+func factsOf(messages ...*Message) (list []string) {
+	for _, m := range messages {
+		if m.Fact != "" {
+			list = append(list, m.Fact)
+		}
 	}
 	return list
 }
@@ -184,7 +204,7 @@ func (c *chart) wave(w wave) {
 	stroke := Box(left, -half, right-left, 2.2*half+c.deepest(w.messages()))
 	x := c.labelLeft(w, left, right, text.W, func(x float64) float64 { return c.drop(labelBox(x), stroke) })
 	y := c.place(labelBox(x), stroke)
-	c.label(text, x, y+labelBox(x).Y0, w[0].Marked, Attributes("sender", w[0].From))
+	c.label(text, x, y+labelBox(x).Y0, w[0].Marked, Attributes("sender", w[0].From), w.facts()...)
 
 	c.loops(w, y, c.Pen(colour, 0.55))
 
@@ -217,7 +237,10 @@ func (c *chart) loops(w wave, y float64, pen scene.Pen) {
 			return slices.Contains(a.labels, s.Label) && s.goesWith(&first) && (a.From == s.From) == broadcast
 		}) {
 			ring := scene.Circle(Point(c.x(s.From), y), 0.36*c.Em).Drawn(pen)
-			c.lines = append(c.lines, scene.Item{Class: "self", Title: s.Label + " → " + s.To, Data: Attributes("faults", s.Faults), Shapes: []scene.Shape{ring}})
+			c.lines = append(c.lines, scene.Item{
+				Class: "self", Title: s.Label + " → " + s.To, Data: Attributes("faults", s.Faults),
+				Tuples: factsOf(s), Shapes: []scene.Shape{ring},
+			})
 			c.shows["self"] = true
 		}
 	}
@@ -272,7 +295,7 @@ func (c *chart) labelLeft(w wave, left, right, width float64, drop func(float64)
 }
 
 // label draws the text of a message on the ground of its round, which hides the lifelines.
-func (c *chart) label(text Block, x, y float64, marked bool, data []scene.Attribute) {
+func (c *chart) label(text Block, x, y float64, marked bool, data []scene.Attribute, tuples ...string) {
 	ground := scene.Rectangle(Box(x-0.1*c.Em, y, text.W+0.2*c.Em, text.H), 0).Filled(c.ground)
 	c.hidden += c.crossings(x+0.2*c.Em, x+text.W-0.2*c.Em)
 	class := "label"
@@ -280,7 +303,8 @@ func (c *chart) label(text Block, x, y float64, marked bool, data []scene.Attrib
 		ground = ground.Filled(c.Mark)
 		class += " marked"
 	}
-	c.boxes = append(c.boxes, scene.Item{Class: class, Data: data, Shapes: append([]scene.Shape{ground}, c.Text(text, x, y)...)})
+	shapes := append([]scene.Shape{ground}, c.Text(text, x, y)...)
+	c.boxes = append(c.boxes, scene.Item{Class: class, Data: data, Tuples: tuples, Shapes: shapes})
 }
 
 // land draws the late messages that arrive in a round. Each repeats its label beside its arrival.
@@ -302,7 +326,7 @@ func (c *chart) land(time int) {
 		left, right := math.Min(channel, receiver), math.Max(channel, receiver)
 		text, x := c.landingLabel(f, left, right)
 		y := c.place(Box(x, -c.Em/2, text.W, text.H), Box(left, -0.3*c.Em, right-left, text.H-0.4*c.Em))
-		c.label(text, x, y-c.Em/2, false, Attributes("sender", f.From))
+		c.label(text, x, y-c.Em/2, false, Attributes("sender", f.From), wave{f.arrow}.facts()...)
 		c.message(f.arrow, []scene.Point{f.start, f.corner, Point(channel, y), Point(receiver, y)}, c.latePen(f.arrow), true)
 	}
 }
@@ -412,10 +436,11 @@ func (c *chart) message(a *arrow, route []scene.Point, pen scene.Pen, late bool)
 			a.text, sender, a.Sent, receiver, a.Arrives, a.causes)),
 		Data: Attributes("from", sender, "to", receiver, "sent", strconv.Itoa(a.Sent),
 			"arrives", strconv.Itoa(a.Arrives), "messages", string(tuples), "faults", a.causes),
+		Tuples: wave{a}.facts(),
 		Shapes: []scene.Shape{path, end, scene.Circle(from, 0.2*c.Em).Filled(pen.Colour)},
 		Edge:   &scene.Edge{From: ends[0], To: ends[1], Label: a.text, Route: path, Style: pen, Arrow: !a.Lost},
 	}}
-	if a.Buffering != "" { // the playground explains the tuple in the round in which it holds
+	if a.Buffering != "" {
 		items[0].Data = append(items[0].Data, Attributes("read", strconv.Itoa(a.Read))...)
 	}
 	for i, p := range []scene.Point{from, tip} {

@@ -270,12 +270,29 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 		Signed: c.words.HasInputSign(s),
 	}
 	m.Tuple = c.tupleText(s.Tuple)
+	read := s.Tuple
+	read.Time = d.Time
+	if m.Buffering != "" {
+		read.Time = m.Read
+	}
+	m.Fact = c.words.Run.Program().FormatFact(read)
 	if m.Duplicate {
 		m.Landing = c.words.Word("duplicate ", "+")
 	} else {
 		m.Delay = c.words.Word(numeral.Count(d.Time-s.Time-1, "round")+" late", "")
 	}
 	return m
+}
+
+// tuplesOf returns the tuples that some steps add, remove, use or lack. It omits those after the end of the run.
+func (c *canvas) tuplesOf(steps []*story.Step) (tuples []string) {
+	run := c.words.Run
+	for _, s := range steps {
+		if s.Kind != story.Fault && s.Kind != story.Timeout && len(s.Tuple.Args) > 0 && s.Tuple.Time <= run.EOT() {
+			tuples = append(tuples, run.Program().FormatFact(s.Tuple))
+		}
+	}
+	return tuples
 }
 
 // tupleText writes a message as Dedalus text without its receiver.
@@ -294,6 +311,7 @@ func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 		Nodes: []string{c.words.Name(s.Node)}, Time: s.Time, Text: c.words.Line(group),
 		Class: classOf(s), Marked: c.words.IsMarked(s), Faults: failure.Names(c.words.AllFaults(s)),
 		Framed: s.Kind == story.Input && c.words.Charted, Signed: c.words.HasInputSign(s),
+		Tuples: c.tuplesOf(group),
 	}
 	first.Removes = slices.ContainsFunc(group, func(s *story.Step) bool { return s.Kind == story.Loss })
 	first.Adds = c.words.AddsBareTuple(s)

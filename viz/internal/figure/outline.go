@@ -107,7 +107,7 @@ func withNote(rows []chart.Row, note chart.Chip) []chart.Row {
 
 func (c *canvas) rowOf(m *outline.Milestone, words outline.Words) chart.Row {
 	r := chart.Row{
-		Chip:  chart.Chip{Time: m.Time, Class: string(m.Kind), Marked: words.IsMarked(m)},
+		Chip:  chart.Chip{Time: m.Time, Class: string(m.Kind), Marked: words.IsMarked(m), Tuples: c.tuplesOf(m.Steps)},
 		Label: words.Messages(m, true), Context: words.Context(m),
 	}
 	if m.Kind == outline.Loss {
