@@ -104,10 +104,11 @@ func TestPhone(t *testing.T) {
 
 func TestReliableNetwork(t *testing.T) {
 	v := open(t, browser(t), site(t, nil))
+	v.slide("eff", "3") // the shortest delay needs it
 	v.Run(`document.getElementById("reliable").click()`)
 	v.click("#verify")
 	v.verified("certified: no admissible run of 4 rounds violates the invariant of delivery/simple")
-	v.Expect(`document.body.textContent.includes("bounds ⟨4,2,0; async reliable⟩")`, "true")
+	v.Expect(`document.body.textContent.includes("bounds ⟨4,3,0; async reliable⟩")`, "true")
 	v.Expect(`document.getElementById("async").checked`, "true")
 	v.Run(`document.getElementById("async").click()`)
 	v.click("#verify")

@@ -125,9 +125,11 @@ func TestInterruptions(t *testing.T) {
 // The main file follows the selection, unless the selected file is included.
 func TestFiles(t *testing.T) {
 	v := open(t, browser(t), site(t, nil))
+	v.hold("check") // the page does not know the includes yet
 	v.upload("file", "broadcast.ded", "relay.ded")
 	v.selectFile("relay.ded")
 	v.click("#verify")
+	v.release()
 	v.verified("proved: relay.ded recovers within 1 round")
 	v.click("#tab-lineage")
 	v.Expect(`/in\sround\s10[^]*Proved: [^]*The 2 routes suffice/.test(document.getElementById("view-lineage").textContent)`, "true")

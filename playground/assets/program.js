@@ -12,7 +12,7 @@ class Program {
     this.shown = "";
     this.revision = 0; // of the text
     this.checked = null; // what was last known
-    this.checking = false;
+    this.checking = null; // the promise of the check that is running
   }
 
   // files are the texts that are not those of the library.
@@ -80,6 +80,9 @@ class Program {
     return this.show(name);
   }
 
+  // mayChangeMain is true while the running check has yet to find out whether the shown file is included.
+  get mayChangeMain() { return this.names === null && this.shown !== this.main; }
+
   isApart(name) { return this.names !== null && !this.names.includes(name) && this.editors.has(name); }
 
   makeMain(name) {
@@ -139,9 +142,9 @@ class Program {
 
   // check asks what is wrong, and how the text is coloured: about the last change, where there
   // are several while an answer is awaited.
-  async check() {
-    if (this.checking) return;
-    this.checking = true;
+  check() { this.checking ??= this.checkLatest(); }
+
+  async checkLatest() {
     try {
       for (let asked = null; asked !== this.question();) {
         asked = this.question();
@@ -164,7 +167,7 @@ class Program {
     } catch (error) {
       say(error.message);
     } finally {
-      this.checking = false;
+      this.checking = null;
     }
   }
 

@@ -100,13 +100,27 @@ class Search {
     this.show(null);
   }
 
+  // prepare waits until the project is what the user means by it. It returns false if that was cancelled.
+  async prepare() {
+    settings.commit();
+    if (!this.program.mayChangeMain) return true;
+    let isWanted = false;
+    this.stop("search");
+    await this.start("search", { engine: this.spare, key: this.key }, "reading the files", async () => {
+      const job = this.jobs.search;
+      await this.program.checking;
+      isWanted = this.jobs.search === job;
+    });
+    return isWanted;
+  }
+
   // verify shows the verdict, and then the execution with a number, or else the first counterexample or
   // witness. A larger effort applies until the project changes. It returns the result, if there is one.
-  async verify({ number = 1, effort = this.current?.options.effort } = {}) {
-    settings.commit();
+  async verify({ number = 1, effort } = {}) {
+    if (!await this.prepare()) return null;
     this.stop("search");
     const { project, spare: engine, key } = this;
-    const options = { effort, all: byId("all").checked };
+    const options = { effort: effort ?? this.current?.options.effort, all: byId("all").checked };
     let result = null;
     let drawn = null;
     await this.start("search", { engine, key }, "verifying", async (ask) => {
@@ -123,7 +137,7 @@ class Search {
 
   // run shows the execution without faults. It returns the result, if there is one.
   async run() {
-    settings.commit();
+    if (!await this.prepare()) return null;
     let result = this.current;
     if (result) {
       await this.select(0);
