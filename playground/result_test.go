@@ -246,5 +246,5 @@ func TestHelpOpensAtItsTop(t *testing.T) {
 	v := open(t, browser(t), site(t, nil))
 	v.click("#help")
 	v.Expect(`(e => [e.open, e.scrollTop])(document.getElementById("helped"))`, "true,0")
-	v.picture("help")
+	v.picture("help at its top")
 }
