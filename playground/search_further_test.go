@@ -27,7 +27,7 @@ func TestSearchFurther(t *testing.T) {
 		};
 	})(Worker.prototype.postMessage)`)
 	v.click("#verify")
-	v.verified("certified")
+	v.verified("inconclusive: no violation was found in program.ded, but there is no proof")
 	v.Expect(`document.getElementById("headline").className`, "doubt")
 	v.Expect(`/^Not proved.*audit/.test(document.getElementById("unproved").innerText)`, "true")
 	v.picture("unproved")
