@@ -150,7 +150,7 @@ func TestFiles(t *testing.T) {
 	v.click("#adding button")
 	v.Wait(`document.querySelector("#files .main-file")?.textContent === "mine.ded"`)
 	v.Wait(`document.getElementById("problem").textContent === "nothing to run: the program is empty"`)
-	v.write("", "// molly: nodes=a,b\ninclude \"relay.ded\";\n")
+	v.write("", "// molly: nodes=a,b crashes=1\ninclude \"relay.ded\";\n")
 	v.click("#verify")
 	v.verified("proved: mine.ded")
 	v.click("#remove")
