@@ -9,7 +9,7 @@ import (
 
 	"molly/internal/base/within"
 
-	"github.com/pkg/browser"
+	system "github.com/pkg/browser"
 )
 
 // Open opens a file in the system's browser. It fails if no browser can be started.
@@ -23,6 +23,6 @@ func Open(ctx context.Context, path string) error {
 		slashed = "/" + slashed // a Windows drive letter
 	}
 	address := url.URL{Scheme: "file", Path: slashed}
-	failed, err := within.Context(ctx, func() error { return browser.OpenURL(address.String()) })
+	failed, err := within.Context(ctx, func() error { return system.OpenURL(address.String()) })
 	return cmp.Or(err, failed)
 }
