@@ -136,7 +136,9 @@ func TestFiles(t *testing.T) {
 	v.picture("two files")
 	v.write("bcast(N, P) :-", "garbage")
 	v.Wait(`document.querySelector("#findings .error")`)
-	v.Run(`document.execCommand("undo")`)
+	v.Run(`window.tab = document.querySelector("#files button"); document.execCommand("undo")`)
+	v.Wait(`document.getElementById("counted").textContent === "no errors, no warnings"`)
+	v.Expect(`tab.isConnected`, "true") // otherwise a check could swallow a click
 
 	v.selectFile("broadcast.ded")
 	v.Expect(`document.getElementById("verify").textContent`, "Verify relay.ded")

@@ -124,15 +124,18 @@ class Program {
     const own = [...this.editors.keys()].filter((name) => !this.shipped.has(name)); // first, so that they keep their places
     const names = [...new Set([...own, ...this.names ?? [this.main], ...this.editors.keys()])];
     const files = this.files;
-    byId("files").replaceChildren(...names.map((name) => {
-      const b = button(base(name), () => this.select(name));
+    // A button that is replaced between the press and the release of the mouse loses the click.
+    const bar = byId("files");
+    if (JSON.stringify(names) !== bar.dataset.names) bar.replaceChildren(...names.map((name) => button(base(name), () => this.select(name))));
+    bar.dataset.names = JSON.stringify(names);
+    names.forEach((name, i) => {
+      const b = bar.children[i];
       b.title = name + (this.shipped.has(name) && !(name in files) ? " (bundled)" : "");
       b.setAttribute("role", "tab");
       b.setAttribute("aria-selected", String(name === this.shown));
       b.classList.toggle("edited", name in files && this.shipped.has(name));
       b.classList.toggle("main-file", name === this.main && names.length > 1);
-      return b;
-    }));
+    });
     byId("make-main").hidden = this.shown === this.main;
     byId("remove").hidden = !own.includes(this.shown) || this.editors.size < 2;
     byId("verify").textContent = this.shown === this.main ? "Verify" : "Verify " + base(this.main);
@@ -217,6 +220,9 @@ const list = (program, findings) => {
   const words = [["error", count("error")], ["warning", count("warning")]].filter(([, n]) => n > 0).map(([word, n]) => n + " " + word + (n > 1 ? "s" : ""));
   byId("counted").textContent = words.join(", ") || "no errors, no warnings";
   byId("counted").className = worst(findings);
+  const listed = JSON.stringify([program.main, findings]);
+  if (byId("findings").listed === listed) return; // so that a click on a fix is not lost
+  byId("findings").listed = listed;
   byId("findings").replaceChildren(...findings.map((f) => {
     const item = element("li", undefined, f.severity);
     const go = (place, text) => (place ? button(text, () => program.goTo(place), "place") : element("span", text, "place"));
