@@ -13,8 +13,10 @@ import (
 	"molly/export/text"
 	"molly/internal/decide"
 	"molly/internal/doubt"
+	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
-	"molly/internal/spec/edition"
+	"molly/internal/explain/waits"
+	"molly/internal/legacy"
 	"molly/provenance"
 	"molly/sweep"
 	"molly/verify"
@@ -144,11 +146,11 @@ func (q *Question) ExplainKnown(ctx context.Context, sc Scenario, goals ...prove
 
 func (q *Question) explain(ctx context.Context, x *Execution, space *eval.Space, goals []provenance.Goal) (*Explanation, error) {
 	if len(goals) > 0 {
-		return provenance.Explain(ctx, x.Run, space, goals...)
+		return cause.WithoutCause(provenance.Explain(ctx, x.Run, space, goals...))
 	}
-	graph, err := provenance.Violations(ctx, x.Run, space, focus.Goals(x.Run.Program(), x.Violated)...)
+	graph, err := cause.Explain(ctx, x.Run, space, focus.Goals(x.Run.Program(), x.Violated), waits.DefaultWork)
 	if err == nil {
-		q.label(ctx, graph.Summary)
+		q.label(ctx, graph.Cause)
 	}
 	return graph, err
 }
@@ -221,21 +223,20 @@ func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 		return nil, errors.New("a journal cannot record a selection of invariants")
 	}
 	constants := ""
-	p := q.Program.Program
+	ctx, p := context.Background(), q.Program.Program
 	_, overridden := certify.Constants(p) // the source digest does not cover these
 	for _, k := range overridden {
 		constants += " " + k
 	}
 	about := sweep.Subject{
 		Program: certify.Identity(p) + constants, Nodes: q.Nodes, Outcomes: q.Outcomes,
-		LanguageChanged: p.Version1() != nil, DefaultsChanged: p.LegacyDefaults(context.Background()) != nil,
-		QueuesChanged: p.Datalog().Queues != nil, PausesChanged: p.Datalog().WithDueTimes(Spec{Pauses: 1}) != nil,
-		Changed: func(s Spec) bool { return p.Datalog().AsRelease7(s) != nil },
+		LanguageChanged: legacy.Language1.Affects(ctx, p, q.Spec), Revision: legacy.JournalRevision(ctx, p),
+		CellRevision: func(s Spec) int { return legacy.CellRevision(ctx, p, s) },
 	}
-	for _, digest := range certify.LegacyDigests(p) {
+	for _, digest := range legacy.Digests(p) {
 		about.Aliases = append(about.Aliases, digest+constants)
 	}
-	if old := edition.First(context.Background(), p); old != nil {
+	if old := legacy.Archived(ctx, p); old != nil {
 		about.Superseded = certify.Identity(old) + constants
 	}
 	j, err := sweep.OpenJournal(name, about)

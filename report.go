@@ -27,6 +27,9 @@ type ReportOptions struct {
 	Log *sample.Log
 	// Search holds the options of the search, to display on the page.
 	Search Search
+	// Stated is the result as the page states it. By default it is that of the verdict alone, without
+	// any search for longer runs.
+	Stated *text.Stated
 	// Warnings are displayed on the page.
 	Warnings dedalus.Diagnostics
 	// Coverage, if set, adds the result of [Question.Coverage] to the page.
@@ -60,7 +63,6 @@ type writer interface {
 // If the context ends, the page has the executions written so far, as the result records. Otherwise
 // it fails like Run.
 func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o ReportOptions) (sample.Result, error) {
-	ctx = q.limitingWaits(ctx)
 	if o.Limit == 0 {
 		o.Limit = DefaultReported
 	}
@@ -72,7 +74,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 			o.Begun(w.Abandon)
 		}
 	}
-	source := sample.Source{Name: q.Program.Name(), Run: q.Run, Space: q.cheapSpaceAtEOT}
+	source := sample.Source{Name: q.Program.Name(), Run: q.Run, Space: q.cheapSpaceAtEOT, RerunWork: q.rerunWork()}
 	if o.KnownOnly {
 		source.Space = func(context.Context) (*eval.Space, error) { return q.KnownSpace(), nil }
 	}
@@ -91,6 +93,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	}
 	begun(w)
 	subject := q.Subject()
+	source.Name = subject.Title()
 	var table *report.Tolerance
 	if o.Tolerance != nil {
 		table = &report.Tolerance{Table: o.Tolerance, Command: text.Tolerated{Subject: subject, Table: o.Tolerance}.Command}
@@ -98,21 +101,42 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	var against func(failure.Scenario) (*Execution, string, error)
 	if o.Against != nil {
 		against = func(sc failure.Scenario) (*Execution, string, error) {
-			result, fixed, err := q.against(ctx, sc, o.Against)
+			result, fixed, err := q.against(ctx, sc, o.Against, q.rerunWork())
 			if err != nil {
 				return nil, "", err
 			}
 			return fixed, result.String(), nil
 		}
 	}
+	if o.Stated == nil {
+		o.Stated = new(text.State(subject, text.Search{Verdict: v, Options: o.Search, Choice: q.Choice}, text.Explained{}))
+	}
+	runs = withStated(runs, o.Stated.Finding)
 	labels, _ := q.StoredLabels(ctx)
 	return w.Fill(ctx, report.Search{
-		Source: source, Program: q.Program.Program, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
+		Source: source, Program: q.Program.Program, Define: subject.Define, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
 		Coverage: o.Coverage, Tolerance: table, Against: against, Labels: labels, Choice: q.Choice,
-		Command:   subject.SearchCommand(o.Search),
-		Establish: subject.ClaimCommand,
-		Replay:    func(sc failure.Scenario) string { return subject.Command("run", sc) },
+		Command: subject.SearchCommand(o.Search),
+		Stated:  *o.Stated,
+		Replay:  func(sc failure.Scenario) string { return subject.Command("run", sc) },
 	}, q.withWork(ctx, withWitnesses(runs, v), v), bounds)
+}
+
+// withStated makes the counterexample that the page's header describes, if any, the first one.
+func withStated(runs []sample.Run, f *verify.Finding) []sample.Run {
+	first := slices.IndexFunc(runs, func(r sample.Run) bool { return r.Finding != nil })
+	if f == nil || first < 1 {
+		return runs
+	}
+	stated := sample.Run{Scenario: f.Scenario, Finding: f}
+	runs = slices.Clone(runs)
+	if i := slices.IndexFunc(runs, func(r sample.Run) bool { return slices.Equal(r.Scenario, f.Scenario) }); i >= first {
+		stated = runs[i]
+		runs = slices.Delete(runs, i, i+1)
+	} else if i >= 0 {
+		return runs
+	}
+	return slices.Insert(runs, first, stated)
 }
 
 // withWitnesses adds the runs that reach the claims of a certified spec, which show why it works.

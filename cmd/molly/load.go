@@ -22,6 +22,7 @@ type sources struct {
 	open    func(string) (fs.File, error) // see molly.Sources.Open
 
 	invariants []string
+	forOldFile bool // the program is for a certificate of an earlier release
 }
 
 func (s *sources) register(c *cobra.Command) {
@@ -50,7 +51,11 @@ func options(s flagvalue.Setting, o verify.Options) molly.Options {
 
 // read loads the files as one program. The error is a *molly.LoadError or the context's.
 func (t *tool) read(s sources, files []string) (*molly.Program, error) {
-	return molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin, Open: s.open}.Load(t.Context(), files...)
+	from := molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin, Open: s.open}
+	if s.forOldFile {
+		return from.LoadForOldFile(t.Context(), files...)
+	}
+	return from.Load(t.Context(), files...)
 }
 
 // load is like read, but prints the program's errors and applies --invariant. The caller prints the

@@ -7,6 +7,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/verify"
 )
 
@@ -35,7 +36,7 @@ func TestCounterexampleOfALivelockShowsItsLoop(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		told, err := story.Tell(t.Context(), run.Run, run.Violated[0].Goal().Fact)
+		told, err := story.Tell(t.Context(), run.Run, run.Violated[0].Goal().Fact, waits.DefaultWork)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -65,27 +65,30 @@ func (e *Engine) stageOf(ctx context.Context, x Execution) (*stage, failure.Scen
 		return &stage{Question: p.question}, sc, err
 	}
 	if p.free == nil {
-		p.free = p.freeStage(ctx)
+		p.free, err = p.freeStage(ctx)
 	}
-	return p.free, sc, nil
+	return p.free, sc, err
 }
 
 // freeStage gives a failure-free run that reaches post the bounds of molly draw --lineage post. The bounds
 // of the verdict can be too small for a fault to hit each route.
-func (p *problem) freeStage(ctx context.Context) *stage {
+func (p *problem) freeStage(ctx context.Context) (*stage, error) {
 	s := &stage{Question: p.question}
 	ran, err := s.Run(ctx, nil)
 	if err != nil || len(ran.Violated) > 0 || view.Claims(ran.Run) != nil || !verification.HasPost(s.Datalog()) {
-		return s // the caller's own run reports the error
+		return s, nil // the caller's own run reports the error
 	}
 	if s.conclude(ctx, p.effort) == nil {
-		return s
+		return s, nil
 	}
-	q, found := verification.Routes(ctx, p.program, p.options, s.conclusion)
+	q, found, err := verification.Routes(ctx, p.program, p.options, s.conclusion)
+	if err != nil {
+		return nil, err
+	}
 	if found != nil && len(found.Routes[0].Run.Scenario) == 0 {
 		s.Question = q
 	}
-	return s
+	return s, nil
 }
 
 // conclude returns the verdict for a lineage. It is nil after an error, and the figure then has the cut

@@ -75,7 +75,7 @@ func TestLemmasCountCopiesAfterSlowGrowth(t *testing.T) {
 
 func TestLemmasNameCountedCopies(t *testing.T) {
 	r := byLemmas(t, parse(t, "// molly: nodes=a,b async=reliable\n"+threeCopies+`never("x") :- got(_, 4);`), nil)
-	got := slices.Concat(r.Invariant.labels...)
+	got := slices.Concat(r.Invariant.Labels...)
 	for _, want := range []string{"[m(_) is in flight]", "[copies of m(_) >= 2]"} {
 		if !slices.Contains(got, want) {
 			t.Errorf("the patterns are %q, want %s among them", got, want)
@@ -106,7 +106,7 @@ func TestCountedCopiesProveNothingUnderDuplication(t *testing.T) {
 func TestTheCheckOfCountedCopiesRejectsForgeries(t *testing.T) {
 	p := parse(t, "// molly: async=reliable\n"+polledCounter)
 	file := byLemmas(t, p, nil).Certificate(p).Bytes()
-	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 9\n", " 8\n", 1))); err == nil {
+	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 13\n", " 8\n", 1))); err == nil {
 		t.Error("version 8 has the field counts_copies")
 	}
 	for reason, forge := range map[string]func(*Certificate){

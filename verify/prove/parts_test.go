@@ -27,7 +27,7 @@ func TestLemmasTiePartsToTheirHeader(t *testing.T) {
 		t.Fatalf("got %s (%s), want a proof", r.Verdict, r.NoLemmas)
 	}
 	namesHeader := func(label string) bool { return strings.Contains(label, "was sent with listing(_, ") }
-	if labels := slices.Concat(r.Invariant.labels...); !slices.ContainsFunc(labels, namesHeader) {
+	if labels := slices.Concat(r.Invariant.Labels...); !slices.ContainsFunc(labels, namesHeader) {
 		t.Errorf("the patterns are %q, want one of a part with its header", labels)
 	}
 
@@ -35,7 +35,7 @@ func TestLemmasTiePartsToTheirHeader(t *testing.T) {
 	c, err := ParseCertificate(file)
 	must(t, err)
 	must(t, c.Check(t.Context(), p))
-	if _, err := ParseCertificate(bytes.Replace(file, []byte(" 12\n"), []byte(" 8\n"), 1)); err == nil {
+	if _, err := ParseCertificate(bytes.Replace(file, []byte(" 13\n"), []byte(" 8\n"), 1)); err == nil {
 		t.Error("version 8 has the field ties_parts")
 	}
 	c.Abstraction.TiesParts = false

@@ -8,6 +8,7 @@ import (
 
 	"molly/internal/dev/causes"
 	"molly/internal/dev/flaws"
+	"molly/internal/explain/waits"
 )
 
 // BenchmarkOutlines measures the outlines of the known runs of deep flaws: their lines in a terminal,
@@ -16,7 +17,7 @@ func BenchmarkOutlines(b *testing.B) {
 	const mmPerPoint = 25.4 / 72
 	measured := samples{}
 	for _, f := range flaws.Read(b, "../../guided/testdata") {
-		o, err := causes.Outline(b.Context(), causes.Replay(b, f), nil)
+		o, err := causes.Outline(b.Context(), causes.Replay(b, f), nil, waits.DefaultWork)
 		if err != nil || o == nil {
 			b.Fatalf("%s has no outline: %v", f.Name, err)
 		}

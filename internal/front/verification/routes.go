@@ -16,12 +16,14 @@ func HasPost(p *datalog.Program) bool { return p.HasInvariant() && p.Relations[p
 
 // Routes returns the routes of a tuple of post and the question that has their bounds, or nil. The figure of
 // the conclusion then draws these routes.
-func Routes(ctx context.Context, p *molly.Program, o molly.Options, c *molly.Conclusion) (*molly.Question, *routes.Result) {
+func Routes(
+	ctx context.Context, p *molly.Program, o molly.Options, c *molly.Conclusion,
+) (*molly.Question, *routes.Result, error) {
 	if !HasPost(p.Datalog()) {
-		return nil, nil
+		return nil, nil, nil
 	}
 	questions := map[*eval.Run]*molly.Question{}
-	found := conclusion.FindRoutes(ctx, c, func(ctx context.Context, bounds failure.Spec) (*eval.Run, error) {
+	found, err := conclusion.FindRoutes(ctx, c, func(ctx context.Context, bounds failure.Spec) (*eval.Run, error) {
 		bounded := o
 		bounded.EOT, bounded.EFF, bounded.CrashUntil = &bounds.EOT, &bounds.EFF, &bounds.CrashUntil
 		q, err := p.QuestionContext(ctx, bounded)
@@ -37,7 +39,7 @@ func Routes(ctx context.Context, p *molly.Program, o molly.Options, c *molly.Con
 		return x.Run, nil
 	})
 	if found == nil {
-		return nil, nil
+		return nil, nil, err
 	}
-	return questions[found.Run], found
+	return questions[found.Run], found, nil
 }
