@@ -86,7 +86,7 @@ never("two", N) :- p(N, 2, _);`
 		t.Fatal(found)
 	}
 	d := q.Datalog()
-	if got := fmt.Sprintln(d.FormatFact(d.Facts[0]), len(d.Invariants()), len(q.Sources()), q.Constants()); got != `p("a", 5, "y")@1 1 2 [{K 5 true} {Name "y" false}]`+"\n" {
+	if got := fmt.Sprintln(d.FormatFact(d.Facts[0]), len(d.Invariants()), len(q.Sources()), q.Constants()); got != `p("a", 5, "y")@1 1 2 [{K 5 true 0} {Name "y" false 0}]`+"\n" {
 		t.Errorf("after reloading: %s", got)
 	}
 	if q, found := reload(text, strings.Replace(rules, "two", "other", 1)); q != nil || !slices.Contains(briefly(found), "invariant:0") {

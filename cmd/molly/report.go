@@ -227,7 +227,7 @@ func (f *pageFlag) state(ctx context.Context, e *session, r verification.Result)
 	}
 	var why text.Explained
 	if !f.cachedOnly {
-		why, _ = e.Summarized(ctx, r.Verdict) // the page reports an error when it explains the same run
+		why, _ = e.summarized(ctx, r.Verdict) // the page reports an error when it explains the same run
 		r.Lengthen(ctx, &why)
 	}
 	return text.State(e.Subject(), r.Search, why)

@@ -22,6 +22,22 @@ type session struct {
 	*molly.Question
 	warnings dedalus.Diagnostics
 	single   bool // the command runs one scenario
+
+	// The latest result of summarized.
+	explainedVerdict *verify.Verdict
+	explanation      text.Explained
+}
+
+// summarized is [molly.Question.Summarized], but finds the cause only once for a page and the text beside it.
+func (e *session) summarized(ctx context.Context, v *verify.Verdict) (text.Explained, error) {
+	if e.explainedVerdict == v {
+		return e.explanation, nil
+	}
+	why, err := e.Summarized(ctx, v)
+	if err == nil {
+		e.explainedVerdict, e.explanation = v, why
+	}
+	return why, err
 }
 
 // begin loads the program and resolves its failure model and nodes.

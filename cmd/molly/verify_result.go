@@ -169,7 +169,7 @@ func (r *report) explained(ctx context.Context) (why text.Explained, err error) 
 	if r.diagram {
 		why, err = r.Explained(ctx, r.verdict)
 	} else {
-		why, err = r.Summarized(ctx, r.verdict)
+		why, err = r.summarized(ctx, r.verdict)
 	}
 	why.Verbose = r.verbose
 	r.outcome.Lengthen(ctx, &why)

@@ -65,7 +65,7 @@ func TestAWithdrawnProofLeavesTheBoundsAndAsksForAReport(t *testing.T) {
 	why := obstacle.Withdrawn.Because(errors.New("a run is odd"))
 	withdrawn := &prove.Result{Verdict: prove.Unknown, Obstacle: obstacle.Set{Proof: why}}
 	s.known.part(s.problem.Program).noteWithdrawal(withdrawn)
-	s.known.endAttempt(withdrawn, nil)
+	s.known.endAttempt(withdrawn, withdrawn)
 	s.race(t.Context(), meter.Second/20, fullPlan.without(wholeProof, safetyProof, scopeProofs, recoveryScopes))
 	c := newConclusion(s)
 	if err := c.conclude(t.Context(), Options{}); err != nil {

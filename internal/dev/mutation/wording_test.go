@@ -26,8 +26,8 @@ var wording = []mutant{
 	},
 	{
 		name: "a lens drops its conditions", file: "lsp/verifier.go",
-		old:      `"✓ " + decide.ClaimOf(q.Choice).Short(), nil`,
-		new:      `strings.Split("✓ "+decide.ClaimOf(q.Choice).Short(), ", without")[0], nil`,
+		old:      `"✓ " + q.Choice.Claim().Short(), nil`,
+		new:      `strings.Split("✓ "+q.Choice.Claim().Short(), ", without")[0], nil`,
 		packages: theoremLaw,
 	},
 	{

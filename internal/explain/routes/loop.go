@@ -255,7 +255,7 @@ func (l *loop) label() error {
 		}
 		q := support.Query{Condition: l.adversary.Substitute(l.cut, without), Fewer: l.Fewer, Smallest: true}
 		other, err := l.findRoute(q)
-		if err = l.unlessLimit(err); err != nil {
+		if err := l.unlessLimit(err); err != nil {
 			return err
 		}
 		if other != nil && sameKinds(r.Kinds, other.Kinds) {
