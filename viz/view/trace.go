@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,6 +43,7 @@ func Trace(title string, judged *verify.Judged, about *cause.Explanation) viz.Tr
 			Label: p.SourceName(m.Relation), Detail: datalog.FormatArgs(m.Args[1:]), From: lane(&t, run, m.From), To: lane(&t, run, m.To),
 			Sent: m.Sent, Arrives: m.Sent + 1, Faint: (matters != nil && !matters[keyOf(m)]) || m.Sent >= decided,
 		}
+		drawn.Tuple = datalog.FormatTuple(drawn.Label, m.Args)
 		drawn.Brief = kindOf(p, m, kinds[m.Relation])
 		for _, d := range run.Deliveries(m) {
 			t.Messages = append(t.Messages, delivered(drawn, d))
@@ -242,7 +244,8 @@ func outcomes(judged *verify.Judged) []viz.Outcome {
 			if text == "" {
 				text = node
 			}
-			o.Cells = append(o.Cells, viz.Cell{Node: node, Text: text, Missing: missing, Time: time})
+			fact := p.FormatFact(datalog.Fact{Relation: r, Args: tuple, Time: cmp.Or(time, run.EOT())})
+			o.Cells = append(o.Cells, viz.Cell{Node: node, Text: text, Tuple: fact, Missing: missing, Time: time})
 		}
 		forbidden := r == p.Never || p.TransientNamed(o.Name) != nil
 		if !forbidden {
