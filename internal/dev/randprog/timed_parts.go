@@ -58,9 +58,9 @@ const secondParcel = `part line(N, K) of note(N, K); page("b", 1)@1; page("b", 2
 
 var parcelInvariants = []string{
 	`never("long") :- until(N, U), {clock}(N, T), U > T + {k}`,
-	`never("long") :- until(N, U), now(N, T), U > T + 2`,
-	`never("expired") :- until(N, U), now(N, T), U + {n} < T`,
+	`never("long") :- until(N, U), now(N, T), U >= T + {k}`,
+	`never("expired") :- until(N, U), now(N, T), U + {k} < T`,
 	`never("alone") :- piece(N), notin header(N)`,
 	`never("empty") :- header(N), notin piece(N)`,
-	`never("early") :- piece(N), now(N, 1)`,
+	`never("early") :- piece(N), now(N, {n})`,
 }

@@ -16,7 +16,7 @@ import (
 //   - An asynchronous network, even a reliable one, gives a part the faults of its header, and aborts a run in which
 //     a header does not identify its parts (datalog/part.go, eval/async.go).
 //   - A queue makes a part wait with its header, and aborts a run in which copies with different parts merge
-//     (datalog/queue_part.go). Only a queued header makes the envelopes of queues carry their send times.
+//     (datalog/queue_part.go). The envelopes of queues depend on a declaration only if its header is queued.
 //
 // All other faults treat a part like any other tuple, and name no message:
 //
