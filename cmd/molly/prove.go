@@ -188,6 +188,7 @@ func (f *proveFlags) newAttempt(c *cobra.Command, e *session) (_ *proving.Attemp
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
 	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings, Strict: f.strict}
 	a.HidesWitnesses = !f.sources.json && !f.verbose && !e.Datalog().OnlyClaims()
+	a.OnlyAsWritten = f.sizes.Counts != nil || f.unbounded.hasDoubt
 	return a, end
 }
 

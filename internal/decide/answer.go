@@ -38,9 +38,10 @@ type Problem struct {
 	Effort   int
 	Observer Observer
 
-	listing   *listing // see [Given]
-	listOnly  bool     // see [List]
-	fallsBack bool     // see [Verify]
+	caps      prove.Caps // the user's; see [ProveSmaller]
+	listing   *listing   // see [Given]
+	listOnly  bool       // see [List]
+	fallsBack bool       // see [Verify]
 	// onlyViolations skips vacuity and claims.
 	onlyViolations bool
 	beyondGiven    bool // the user has given the bounds of Spec; see [Further]
@@ -118,12 +119,7 @@ type Answer struct {
 	NoProof string
 	// RecoveryUnfinished means that the proof lacks its recovery time only because the effort has ended that search.
 	RecoveryUnfinished bool
-	// NoSteps is why the search of interleaved steps has no proof; see [prove.Result].
-	NoSteps string
-	Cap     string // a relation whose growing integers prevent the proof
-	// SuggestedCap is a value for the flag --cap, if Cap is set.
-	SuggestedCap string
-	Growing      []string // see [prove.Result]
+	Growing            []string // see [prove.Result]
 	// OutOfReach lists the rules that cannot fire under the largest certified bounds, although neither a constant
 	// nor the failure model disables them. Those that a random run has fired come first. After a proof, it has
 	// the result of [DeadRules].
@@ -160,7 +156,7 @@ type Answer struct {
 	graded      evidence
 	coverage    Coverage
 	onlySampled bool               // see SkippedDeepening
-	obstacles   obstacle.Set       // to a proof; NoProof and NoSteps word two of them
+	obstacles   obstacle.Set       // to a proof; NoProof words one of them
 	stop        *obstacle.Obstacle // the one that the reason of an unknown verdict words, or nil
 	fragile     *prove.Witness     // see Fragile
 	runs        failure.Spec       // see RunBounds

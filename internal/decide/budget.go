@@ -32,8 +32,9 @@ const (
 
 // budget has the work of one problem.
 type budget struct {
-	effort meter.Work
-	turns  *meter.Budget // what is left for the turns
+	effort    meter.Work
+	shortened meter.Work    // if set, the turns end after this
+	turns     *meter.Budget // what is left for the turns
 
 	// The work of the turns, by the kind of search. Only that under given bounds has no limit.
 	exact, sampled, given meter.Work

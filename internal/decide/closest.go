@@ -3,6 +3,7 @@ package decide
 import (
 	"context"
 
+	"molly/internal/base/meter"
 	"molly/internal/portfolio"
 	"molly/internal/spec/obstacle"
 	"molly/verify/prove"
@@ -17,8 +18,31 @@ func (f *findings) noteUnfinished(scope *Theorem, ofProgress bool) {
 	}
 }
 
-// closest returns the unfinished proof that is most likely to succeed if it gets all the work, or nil.
+// judgedWork is the work after which a prover that shows no sign of success rarely has any.
+const judgedWork = 5 * meter.Second
+
+// advances reports whether an attempt that has had some work is likely to finish with more.
+func advances(a *portfolio.Attempt, work meter.Work) bool {
+	return a.Prospect >= portfolio.Promising || (a.Prospect == portfolio.Plausible && work < judgedWork)
+}
+
+// onlyTooSmall returns a proved scope that is too small to exercise some property, unless a larger one is proved.
+func (f *findings) onlyTooSmall() *Theorem {
+	if f.tooSmall == nil || f.scope != nil || f.recoveryScope != nil {
+		return nil
+	}
+	return f.problem.asked.state(f.tooSmall)
+}
+
+// closest returns the unfinished proof that is most likely to succeed if it gets all the work, or nil if none is.
 func (s *scheduler) closest(ctx context.Context) *Theorem {
+	if t := s.unfinished(ctx); t != nil {
+		return s.problem.asked.state(t)
+	}
+	return nil
+}
+
+func (s *scheduler) unfinished(ctx context.Context) *Theorem {
 	known, whole := s.known, s.attempts[wholeProof]
 	next := known.nextScope
 	if known.safe != nil || next == nil {
@@ -41,12 +65,7 @@ func (s *scheduler) closest(ctx context.Context) *Theorem {
 	if !s.prover.cut || grows || known.attempt == nil {
 		return next
 	}
-	// A scope is easier, but it says less.
-	least := portfolio.Doubtful
-	if next != nil {
-		least = portfolio.Plausible
-	}
-	if s.prover.prospect < least {
+	if !s.prover.advancing {
 		return next
 	}
 	asWritten := &Theorem{Proof: &prove.Result{Options: known.attempt.Options}}

@@ -32,6 +32,9 @@ type Coverage struct {
 	Witnesses []Witness
 	// Closest is the unfinished proof that is most likely to succeed with more work, or nil.
 	Closest *Theorem
+	// TooSmall is a smaller instance whose proof does not count, because it leaves a property unexercised. It is nil
+	// if another one is proved.
+	TooSmall *Theorem
 	// Outgrown means that a prover has given up on values that keep growing.
 	Outgrown bool
 }
@@ -82,9 +85,7 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 			return c.known.samples.fired[r.Pos] == 0
 		}))
 	}
-	if closest := c.turns.closest(ctx); closest != nil {
-		c.coverage.Closest = c.problem.asked.state(closest)
-	}
+	c.coverage.Closest, c.coverage.TooSmall = c.turns.closest(ctx), c.known.onlyTooSmall()
 	c.coverage.Outgrown = c.turns.attempts[wholeProof].Outgrown
 	c.coverage.SafetyFurther = bounded && c.checksSafetyFurther()
 	if bounded && err == nil {

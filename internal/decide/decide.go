@@ -101,8 +101,7 @@ func (c *conclusion) answer(effort int) *Answer {
 	if known.found == nil && known.proof == nil {
 		a.obstacles = ObstaclesOf(attempt)
 		a.obstacles.Proof = cmp.Or(known.withdrawn, known.noProof)
-		a.NoProof, a.NoSteps = obstacle.Text(a.obstacles.Proof), attempt.NoSteps
-		a.Cap, a.SuggestedCap, a.Growing = attempt.Cap, attempt.SuggestedCap, attempt.Growing
+		a.NoProof, a.Growing = obstacle.Text(a.obstacles.Proof), attempt.Growing
 	}
 	switch {
 	case known.proof != nil:

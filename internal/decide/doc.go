@@ -28,7 +28,7 @@
 //     of these ever supports a pass.
 //   - If the proof fails or is slow, four substitutes save what they can, but never make the verdict a
 //     pass: a proof of only the never invariants (safety.go), such proofs with lower constants, caps or
-//     fewer clients, and proofs of progress under caps (both in scope_proofs.go), and iterative
+//     fewer nodes, and proofs of progress with smaller windows or caps (both in scope_proofs.go), and iterative
 //     deepening for only the never invariants (safe_rounds.go).
 //
 // A plan lists the searches that a caller wants (plan.go), and shares.go has the lengths of their turns.
@@ -37,6 +37,7 @@
 // work until they have had a quarter of the effort, and so does one search for a proof, the leader. That then gets
 // most of the rest. The leader is the whole proof, unless its provers report a poor prospect (leader.go).
 // If they report a good one, the guided runs have their turns later.
+// Once the proof has the never invariants, it gets nearly all of the remaining work for the others.
 // A search that ends leaves its share to the others.
 //
 // # An example

@@ -40,6 +40,11 @@ func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(stri
 func (s *scheduler) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
 	ctx = meter.Counting(ctx, &s.budget.spent)
 	s.race(ctx, work, notePlan)
+	return s.concludeBriefly(ctx, work)
+}
+
+// concludeBriefly returns an answer that has a verdict only for a counterexample or for certified bounds.
+func (s *scheduler) concludeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
 	s.resolve(ctx)
 	c := newConclusion(s)
 	switch b, _ := grade(s.problem.asked, s.known.evidence); {

@@ -24,6 +24,11 @@ func (s *scheduler) leader() search {
 	return s.plan[0]
 }
 
+// seeksProgress reports whether the whole proof has proved the never invariants, and has a prospect for the others.
+func (s *scheduler) seeksProgress() bool {
+	return s.known.safeSoFar && !s.known.recovers && s.promises(wholeProof, portfolio.Plausible)
+}
+
 // proofKeepsLead reports whether the whole proof has long turns beside a substitute that leads.
 func (s *scheduler) proofKeepsLead() bool {
 	return s.promises(wholeProof, portfolio.Plausible) && !s.outgrown()

@@ -26,7 +26,6 @@ func ObstaclesOf(r *prove.Result) obstacle.Set {
 func (a *Answer) UnstatedObstacles() obstacle.Set {
 	set := a.obstacles
 	set.Proof = obstacle.OrStated(set.Proof, a.NoProof)
-	set.Steps = obstacle.OrStated(set.Steps, a.NoSteps)
 	if obstacle.Equal(set.Proof, a.stop) && a.Growing == nil {
 		set.Proof = nil // the same limit has ended both searches
 	}

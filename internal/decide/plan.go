@@ -39,6 +39,8 @@ var (
 	verdictPlan = plan{wholeProof, boundedSearch, wholeDeepening, randomRuns, guidedRuns, longRuns}
 	// notePlan suits a brief look beyond a pass, for which a counterexample is the most useful result.
 	notePlan = plan{wholeDeepening, wholeProof, randomRuns, guidedRuns, longRuns}
+	// smallerPlan follows a failed proof. Its random runs show which values to limit.
+	smallerPlan = plan{scopeProofs, recoveryScopes, randomRuns}
 	// samplingPlan can find a counterexample, but never a pass.
 	samplingPlan = plan{randomRuns, guidedRuns}
 

@@ -20,9 +20,9 @@ type prover struct {
 	smaller  *prove.Result // see [Options]
 	recovers func()        // is called once the proof lacks only its recovery time
 
-	cut         bool               // the end of the effort has stopped it
-	prospect    portfolio.Prospect // until then
-	recoveryCut bool               // it had a proof by then, and lacked only the least recovery time
+	cut         bool // the end of the effort has stopped it
+	advancing   bool // until then, it was likely to finish
+	recoveryCut bool // it had a proof by then, and lacked only the least recovery time
 }
 
 // SeededBy is [Options.Smaller] for the options of a proof. If only lemmas have proved the smaller instance in time, the
@@ -39,9 +39,11 @@ func (s *prover) run(ctx context.Context, attempt *portfolio.Attempt) {
 	p := s.problem
 	// A proof without a recovery time says nothing about a given EOT.
 	o := prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe, Attempt: attempt}
-	whole, _ := s.known.attemptProof(ctx, p.Program, SeededBy(o, s.smaller)) // it records a fatal error
+	var work meter.Work
+	whole, _ := s.known.attemptProof(meter.Counting(ctx, &work), p.Program, SeededBy(o, s.smaller)) // it records a fatal error
 	r := whole
-	s.cut, s.prospect = errors.Is(context.Cause(ctx), meter.ErrExhausted), attempt.Prospect
+	s.cut = errors.Is(context.Cause(ctx), meter.ErrExhausted)
+	s.advancing = advances(attempt, work) || (s.known.safeSoFar && attempt.Prospect >= portfolio.Plausible)
 	s.recoveryCut = r.Verdict == prove.Proved && s.cut
 	if r.Verdict == prove.Proved && p.settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.

@@ -67,7 +67,7 @@ func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) 
 	s.plan, s.work, s.active = searches, map[search]*meter.Work{}, map[search]bool{}
 	s.awaited = map[search]growthNews{}
 	s.budget.effort, s.guide.effort = effort, effort
-	s.budget.turns = meter.NewBudget(s.budget.turnsWork())
+	s.budget.turns = meter.NewBudget(cmp.Or(s.budget.shortened, s.budget.turnsWork()))
 	s.start = time.Now()
 	_, s.timed = ctx.Deadline()
 	var tasks []meter.Task
@@ -114,8 +114,11 @@ func (s *scheduler) overtime(name search) meter.Work {
 	allowed := s.budget.effort / overtimePart
 	untried := name == scopeProofs && s.known.scope == nil && *s.work[name] < allowed
 	finishes := proofSearches.has(name) && s.promises(name, portfolio.Finishing)
-	answered := s.known.recovers || s.known.simulated != nil // the turns have then been cut short on purpose
-	if !answered && (untried || finishes) {
+	switch {
+	case s.known.recovers, s.known.simulated != nil: // the turns have been cut short on purpose
+	case name == wholeProof && s.seeksProgress(): // only it can give a pass, which needs few of the later searches
+		return 2 * allowed
+	case untried, finishes:
 		return allowed
 	}
 	return 0
@@ -186,6 +189,7 @@ func (s *scheduler) proveScopes(name search, share func() meter.Work) func(conte
 		prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(share)}
 		prover.brief, prover.progress = s.budget.effort/partialPart, name == recoveryScopes
 		prover.whole, prover.outgrown = s.attempts[wholeProof], s.outgrown
+		prover.uncapped = s.budget.effort / runsPart
 		prover.attempt = s.attempts[name]
 		for ctx.Err() == nil {
 			news := s.growthNews()

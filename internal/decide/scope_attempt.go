@@ -3,11 +3,13 @@ package decide
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/portfolio"
 	"molly/internal/spec/implies"
@@ -27,6 +29,10 @@ type scopeProblem struct {
 // prepare returns the problem under the current limits, for an instance of the spec.
 func (s *scopeProver) prepare(ctx context.Context, instance roles.Instance) scopeProblem {
 	constants, caps := s.limits.settings()
+	if caps == nil {
+		caps = maps.Clone(s.problem.caps)
+	}
+	maps.Copy(caps, s.problem.caps)
 	smaller := instance.Resized
 	scope := &Theorem{Goal: Safety, Smaller: true, Proof: &prove.Result{}}
 	scope.Properties, scope.Roles = NeverNames(s.problem.Program), smaller
@@ -42,7 +48,7 @@ func (s *scopeProver) prepare(ctx context.Context, instance roles.Instance) scop
 		goal, scope.Properties = "the invariants", invariantNames(p, func(implies.Kind) bool { return true })
 		o.Settle, o.Eventually = s.problem.settled, s.problem.lemmasSuitCaps()
 		o.PreferLemmas, scope.Goal = o.Eventually, Progress
-	} else if caps == nil && smaller == nil && !s.problem.mixed() {
+	} else if caps == nil && smaller == nil && !s.problem.mixed() && !slices.ContainsFunc(s.limits, (*limit).lowersSize) {
 		scope.Guards = guardsOf(p, scope.Constants)
 	}
 	for _, q := range p.Claims() {
@@ -79,15 +85,19 @@ func (s *scopeProver) prove(ctx context.Context, instance roles.Instance) (scope
 	*attempt = portfolio.Attempt{}
 	hasLarger := instance.Resized != nil || s.limits.canRise()
 	needless := func() bool { return (attempt.Unexercised && hasLarger) || s.outdated() }
-	needed, cancel := until(traced, needless)
+	var work meter.Work
+	needed, cancel := until(meter.Counting(traced, &work), needless)
 	defer cancel()
 	o := scope.Proof.Options
 	o.Attempt = attempt
 	scope.Proof, err = s.known.attemptWith(needed, problem.program, o)
-	if ctx.Err() != nil && !scope.passes() {
+	if ctx.Err() != nil && !scope.passes() && advances(attempt, work) {
 		return scope, err
 	}
 	s.known.noteUnfinished(nil, s.progress)
+	if scope.Proof.Verdict == prove.Proved && !scope.passes() {
+		s.known.tooSmall = scope
+	}
 	if scope.passes() && scope.Proof.Recovery > 0 {
 		worktrace.Report(traced, worktrace.Proved)
 	} else if scope.passes() {

@@ -3,6 +3,7 @@ package decide
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"molly/dedalus"
 	"molly/internal/base/meter"
@@ -23,10 +24,12 @@ type scopeProver struct {
 	attempt  *portfolio.Attempt // the current one
 	whole    *portfolio.Attempt // on the spec as written
 	outgrown func() bool        // see [scheduler.outgrown]
+	uncapped meter.Work         // for the attempts with smaller windows instead of caps
 	brief    meter.Work         // for the attempts that succeed soon if at all
 
 	progress bool // it proves only the progress properties of a spec that has never invariants too
 	limits   limits
+	proofs   int  // of the ladder of limits, so far
 	grows    bool // the limits were chosen for values that are known to grow
 }
 
@@ -46,9 +49,12 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 	onlyNever := !s.progress && NeverNames(s.problem.Program) != nil
 	s.chooseLimits(failed, onlyNever)
 	// Lemmas can name a relation that only copies the values, so the circuit may still suggest a better cap.
-	guessed := s.limits == nil && failed == nil && s.whole.Growing != nil
+	guessed := !s.limitsSequence() && failed == nil && s.whole.Growing != nil
 	if guessed {
-		s.limits = limits{newLimit(counter.Sequence{Store: s.whole.Growing[0]}, nil)}
+		s.limits = append(s.limits, newLimit(counter.Sequence{Store: s.whole.Growing[0]}, nil))
+	}
+	if s.tryWithoutCaps(ctx) {
+		return true
 	}
 	// Without lemmas, the exact search proves an election of three nodes in 1 unit, but rarely much more.
 	if !onlyNever && !s.problem.lemmasSuitCaps() {
@@ -57,7 +63,7 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 		ctx = brief
 	}
 	for goesOn := true; goesOn && ctx.Err() == nil; {
-		awaitsCap := s.grows && s.limits == nil && failed == nil // the circuit may still suggest one
+		awaitsCap := s.grows && !s.limitsSequence() && failed == nil // the circuit may still suggest one
 		if s.known.scope == nil && onlyNever && !awaitsCap {
 			s.tryFewerNodes(ctx)
 		}
@@ -67,10 +73,35 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 		goesOn = s.limits != nil && !s.outdated() && s.proveAndRaise(ctx)
 		if s.outdated() {
 			s.chooseLimits(failed, onlyNever)
-			goesOn = true
+			goesOn = !s.tryWithoutCaps(ctx)
 		}
 	}
 	return s.limits != nil && (!guessed || s.known.scope != nil)
+}
+
+func (s *scopeProver) limitsSequence() bool {
+	return slices.ContainsFunc(s.limits, func(l *limit) bool { return !l.isSize })
+}
+
+// tryWithoutCaps attempts smaller windows and batches, and reports whether it has proved one. Such an instance is
+// better than one with a cap, which can end each run before the window has filled or moved.
+func (s *scopeProver) tryWithoutCaps(ctx context.Context) (proved bool) {
+	all := s.limits
+	isWindow := func(l *limit) bool { return l.lowersSize() && !l.isDuration }
+	if !slices.ContainsFunc(all, isWindow) || !slices.ContainsFunc(all, (*limit).isCap) {
+		return false
+	}
+	ctx, cancel := meter.WithLimit(ctx, s.uncapped)
+	defer cancel()
+	before := s.proofs
+	s.limits = all.filter(func(l *limit) bool { return !l.isCap() })
+	for goesOn := true; goesOn && ctx.Err() == nil; {
+		goesOn = s.proveAndRaise(ctx) && !slices.ContainsFunc(s.limits, (*limit).isCap)
+	}
+	if s.proofs == before {
+		s.limits = all
+	}
+	return s.proofs > before
 }
 
 // outdated reports whether growing values have been found since the limits were chosen.
@@ -78,8 +109,8 @@ func (s *scopeProver) outdated() bool { return s.outgrown() && !s.grows && s.kno
 
 // chooseLimits sets the first limits, given the attempt without any if that has failed.
 //
-// A lower constant could stop the protocol, or end a livelock that the real spec has. So progress gets only
-// caps, whose proofs show that no livelock hides beyond them.
+// A lower limit of a sequence could stop the protocol, or end a livelock that the real spec has. So progress gets
+// caps instead, whose proofs show that no livelock hides beyond them.
 func (s *scopeProver) chooseLimits(failed *prove.Result, onlyNever bool) {
 	lowers, byLemmas := onlyNever && s.problem.Source != nil, !onlyNever && s.problem.lemmasSuitCaps()
 	s.grows = s.outgrown() || (failed != nil && failed.SuggestedCap != "")
@@ -100,6 +131,16 @@ func (s *scopeProver) chooseLimits(failed *prove.Result, onlyNever bool) {
 			s.limits, _ = s.limits.withCap(failed)
 		}
 	}
+	s.limits = s.limits.filter(func(l *limit) bool { return !l.isCap() || !s.hasCap(l.Store) })
+	if source := s.problem.Source; source != nil {
+		s.limits = append(s.limits, sizeLimits(source, s.known.samples.sequencesOf(s.problem.Program))...)
+	}
+}
+
+// hasCap reports whether the user has set a cap on a relation.
+func (s *scopeProver) hasCap(name string) bool {
+	_, found := s.problem.caps[name]
+	return found
 }
 
 // tryFewerClients attempts the current limits with one client fewer. That is far cheaper, so there is
@@ -156,14 +197,14 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 	case s.known.decided():
 		return false
 	case fails:
-		// A lower constant can break the protocol. A cap only removes runs.
-		s.limits, goesOn = s.limits.withoutConstants()
+		s.limits, goesOn = s.limits.safer()
 		return goesOn
 	case r.SuggestedCap != "":
 		s.limits, goesOn = s.limits.withCap(r)
 		return goesOn
 	case scope.passes():
 		s.known.proveScope(scope, s.progress)
+		s.proofs++
 		if !s.limits.raise() {
 			return false
 		}

@@ -47,6 +47,8 @@ func Options(q *molly.Question, o prove.Options) prove.Options {
 func DescribeProgress(p prove.Progress) string {
 	lemmas := numeral.Count(p.Lemmas, "lemma")
 	switch {
+	case p.Smaller:
+		return p.Phase
 	case p.States > 0:
 		return fmt.Sprintf("%s: %s, %s", p.Phase, lemmas, numeral.Count(p.States, "state"))
 	case p.Lemmas == 0:
@@ -67,7 +69,9 @@ type Attempt struct {
 	Refuted func(prove.Result)
 	// HidesWitnesses means that the caller does not show the runs that reach the claims.
 	HidesWitnesses bool
-	Strict         bool // as in --strict
+	// OnlyAsWritten means that the caller does not show smaller instances either.
+	OnlyAsWritten bool
+	Strict        bool // as in --strict
 }
 
 // Run searches for a proof or a counterexample. If a resource limit is exceeded, the result has the
@@ -83,6 +87,10 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 		search = decide.ProveWithAnyWitnesses
 	}
 	result, err := search(ctx, p, o)
+	var smaller *decide.Answer
+	if err == nil && result.Verdict == prove.Unknown && result.Witness == nil {
+		smaller, err = a.proveSmaller(ctx, result)
+	}
 	if result.Verdict == prove.Counterexample && a.Refuted != nil {
 		a.Refuted(*result)
 	}
@@ -98,7 +106,7 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 	} else if err != nil {
 		return err
 	}
-	a.Proof = text.Proof{Result: result}
+	a.Proof = text.Proof{Result: result, Smaller: smaller}
 	for _, found := range doubt.CheckProof(ctx, a.Question.Source().Program, result) {
 		isKnown := func(d dedalus.Diagnostic) bool { return d.Pos == found.Pos && d.Message == found.Message }
 		if !slices.ContainsFunc(a.Warnings, isKnown) {
@@ -109,6 +117,29 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 		result.Insufficient = verification.Unfinished(a.Warnings)
 	}
 	return nil
+}
+
+// proveSmaller searches the smaller instances after a failed proof, or returns nil. If they show a violation of the spec,
+// that becomes the witness of the result.
+func (a *Attempt) proveSmaller(ctx context.Context, r *prove.Result) (*decide.Answer, error) {
+	if a.OnlyAsWritten {
+		return nil, nil
+	}
+	var progress func(string)
+	if report := r.Options.Progress; report != nil {
+		progress = func(step string) { report(prove.Progress{Phase: step, Smaller: true}) }
+	}
+	source := a.Question.Source().Program
+	smaller, err := decide.ProveSmaller(ctx, source, r, progress)
+	if err != nil || smaller.Verdict == nil {
+		return smaller, err
+	}
+	found := smaller.Verdict.Findings[0]
+	r.Witness = &prove.Witness{Spec: smaller.Verdict.Spec, Scenario: found.Scenario, Violated: found.Violated}
+	if slices.ContainsFunc(found.Violated, func(v verify.Violation) bool { return v.Final(source.Datalog()) }) {
+		r.Verdict, r.Safety = prove.Counterexample, nil
+	}
+	return nil, nil
 }
 
 func (a *Attempt) warn(list []verify.Warning) {
@@ -125,6 +156,9 @@ func (a *Attempt) Document() wire.Prove {
 		out.Claim = verification.Claim(subject, claim.OfProof(program, p.Result, claim.Part{}))
 	} else if out.Proved != nil {
 		out.SafetyClaim = verification.Claim(subject, decide.PartsProved(program, p.Result)[0].Claim)
+	}
+	if p.Smaller != nil && p.Smaller.Theorems != nil && p.Doubts.Mistake() == nil {
+		out.Evidence = verification.Reach(subject, p.Smaller).Evidence
 	}
 	for _, rule := range p.DeadRules {
 		out.OutOfReach = append(out.OutOfReach, rule.Pos.Short())

@@ -185,6 +185,8 @@ func (c *Claim) ForSmallValues(progress bool) string {
 		text = "eventual recovery after faults stop,"
 	case c.recovery == 0: // the caps apply to the whole run
 		text = "progress" + length
+	case len(c.model.Caps) == 0:
+		text = "recovery within " + numeral.Count(c.recovery, "round") + " after " + c.Stopping() + " stop,"
 	default:
 		text = "recovery within " + numeral.Count(c.recovery, "round") + ", if faults stop"
 	}

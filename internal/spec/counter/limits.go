@@ -20,7 +20,7 @@ func Limits(p *datalog.Program) (list []string) {
 	}
 	p = p.WithoutFaults()
 	g := newGraph(p)
-	counts := g.addCounts(p)
+	counts := g.addCounts(p, anyType)
 	counting := g.counting()
 	for r, l := range namedComparisons(p) {
 		lower, _, ordered := sides(l)
@@ -39,10 +39,19 @@ func Limits(p *datalog.Program) (list []string) {
 }
 
 // Thresholds lists, as NAME=VALUE, the constants that the protocol compares with a count, such as the size of a quorum.
-func Thresholds(p *datalog.Program) (names []string) {
+func Thresholds(p *datalog.Program) []string { return thresholds(p, anyType) }
+
+// Quorums lists the [Thresholds] for counts of strings, which are usually nodes.
+func Quorums(p *datalog.Program) []string {
+	return thresholds(p, func(counted datalog.Type) bool { return counted != datalog.Integer })
+}
+
+func anyType(datalog.Type) bool { return true }
+
+func thresholds(p *datalog.Program, wanted func(counted datalog.Type) bool) (names []string) {
 	p = p.WithoutFaults()
 	g := newGraph(p)
-	counts := g.addCounts(p)
+	counts := g.addCounts(p, wanted)
 	for r, l := range namedComparisons(p) {
 		if g.reads(r, l.Left, counts) || g.reads(r, l.Right, counts) {
 			names = append(names, p.ComparedConstants[l.Pos]...)
@@ -68,8 +77,8 @@ func namedComparisons(p *datalog.Program) iter.Seq2[*datalog.Rule, datalog.Liter
 }
 
 // addCounts adds an edge from each counted column to its count, through which a length can feed its own growth.
-// It marks the columns whose values come from a count.
-func (g *graph) addCounts(p *datalog.Program) []bool {
+// It marks the columns whose values come from a count of a wanted type.
+func (g *graph) addCounts(p *datalog.Program, wanted func(counted datalog.Type) bool) []bool {
 	marked := make([]bool, len(g.edges))
 	var added []edge
 	for i := range p.Rules {
@@ -79,11 +88,15 @@ func (g *graph) addCounts(p *datalog.Program) []bool {
 				continue
 			}
 			count := g.first[r.Head.Relation] + column
-			g.mark(marked, count)
+			isWanted := true
 			for _, l := range r.Body {
 				if index := slices.Index(l.Atom.Args, a.Term); l.Kind == datalog.Positive && index >= 0 {
 					added = append(added, edge{from: g.first[l.Atom.Relation] + index, to: count})
+					isWanted = wanted(p.Relations[l.Atom.Relation].Types[index])
 				}
+			}
+			if isWanted {
+				g.mark(marked, count)
 			}
 		}
 	}

@@ -29,9 +29,14 @@ type Obstacle struct {
 }
 
 // Error words the obstacle.
-func (o *Obstacle) Error() string {
+func (o *Obstacle) Error() string { return o.fill(string(o.Kind)) }
+
+// fill replaces the names of the fields in a text by their values.
+func (o *Obstacle) fill(text string) string {
 	cause := ""
-	if o.Cause != nil {
+	if limit := kindOfLimit(o.Cause); limit != "" {
+		cause = string(limit)
+	} else if o.Cause != nil {
 		cause = o.Cause.Error()
 	}
 	return strings.NewReplacer(
@@ -44,7 +49,7 @@ func (o *Obstacle) Error() string {
 		"{count}", strconv.FormatInt(o.Count, 10),
 		"{limit}", strconv.FormatInt(o.Limit, 10),
 		"{cause}", cause,
-	).Replace(string(o.Kind))
+	).Replace(text)
 }
 
 // Is lets [errors.Is] match obstacles by their kinds.
@@ -85,20 +90,31 @@ func Of(err error) *Obstacle {
 	if o, found := errors.AsType[*Obstacle](err); found {
 		return o
 	}
+	if limit := kindOfLimit(err); limit != "" {
+		return limit.New()
+	}
 	return Other.Because(err)
 }
 
 // OfLimit is [Of] for an error that has ended a search, such as that of its context.
 func OfLimit(err error) *Obstacle {
-	switch {
-	case errors.Is(err, meter.ErrExhausted):
-		return EffortUsed.New()
-	case errors.Is(err, context.DeadlineExceeded):
-		return TimedOut.New()
-	case errors.Is(err, context.Canceled):
-		return Interrupted.New()
+	if limit := kindOfLimit(err); limit != "" {
+		return limit.New()
 	}
 	return Of(err)
+}
+
+// kindOfLimit returns the kind for the end of a context, or "" for any other error.
+func kindOfLimit(err error) Kind {
+	switch {
+	case errors.Is(err, meter.ErrExhausted):
+		return EffortUsed
+	case errors.Is(err, context.DeadlineExceeded):
+		return TimedOut
+	case errors.Is(err, context.Canceled):
+		return Interrupted
+	}
+	return ""
 }
 
 // OrStated returns an obstacle or, if that is nil, the text with which a caller of the Go API has stated one.

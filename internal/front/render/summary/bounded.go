@@ -31,7 +31,7 @@ func (s *Summary) givenBounds(v *verify.Verdict, err error) {
 	}
 	s.partial(v)
 	s.sampled(v.Simulated, decide.Coverage{})
-	s.largestRelation(ObstacleRow, v.Simulated)
+	s.largestRelation(err, v.Simulated)
 	sampled := v.Simulated != nil && v.Simulated.Runs > 0 // Owed does not cover those runs
 	if v.Executions > 0 && v.Owed.Nothing() && !sampled {
 		s.Add(NoteRow, "%s had no violation, but all of these executions were vacuous",

@@ -133,7 +133,7 @@ func Size(r *prove.Result) string {
 }
 
 // failedProof records what prove has learned without a verdict.
-func (s *Summary) failedProof(r *prove.Result) {
+func (s *Summary) failedProof(r *prove.Result, smaller *decide.Answer) {
 	s.partlyProved(decide.PartsProved(s.subject.Program, r))
 	s.safeFor(r.Searched)
 	if r.OnlyProgress == nil && r.Recovery > 0 {
@@ -152,7 +152,7 @@ func (s *Summary) failedProof(r *prove.Result) {
 	obstacles := decide.ObstaclesOf(r)
 	obstacles.Proof = obstacle.OrStated(obstacles.Proof, r.Reason)
 	s.proofObstacle(obstacles, r.Growing, ObstacleRow)
-	s.adviseAfterProof(r)
+	s.adviseAfterProof(r, obstacles, smaller)
 }
 
 // beyondModel notes a violation, unless it is nil, that takes a wider failure model than the requested one.

@@ -115,8 +115,8 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 	return s
 }
 
-// OfProof summarizes a result of prove.
-func OfProof(subject Subject, r *prove.Result) *Summary {
+// OfProof summarizes a result of prove. smaller is that of [decide.ProveSmaller], or nil.
+func OfProof(subject Subject, r *prove.Result, smaller *decide.Answer) *Summary {
 	s := newSummary(subject)
 	whole := decide.Stated(subject.Program, r)
 	s.Scope = ScopeOfProof(subject.Program, whole)
@@ -124,7 +124,7 @@ func OfProof(subject Subject, r *prove.Result) *Summary {
 	if r.Verdict == prove.Proved {
 		s.wholeProof(whole, r.Inconclusive())
 	} else {
-		s.failedProof(r)
+		s.failedProof(r, smaller)
 	}
 	s.beyondModel(r.Options.Spec, r.Fragile)
 	s.stateDoubts(r.Grounds())

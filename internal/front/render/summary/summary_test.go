@@ -106,7 +106,7 @@ func TestAVacuousInvariantIsNotCalledSafe(t *testing.T) {
 	subject := subjectOf(t, terms)
 	safety := decided(subject.Program, "negative", "too large")
 	safety[1].Reached = false
-	s := OfProof(subject, &prove.Result{Verdict: prove.Unknown, Safety: safety})
+	s := OfProof(subject, &prove.Result{Verdict: prove.Unknown, Safety: safety}, nil)
 	if strings.Contains(s.Sentence, "is safe") || s.Properties[1].Label != Vacuous {
 		t.Errorf("got %q with\n%s\nwant no claim of safety, and a vacuous second invariant", s.Sentence, results(s))
 	}
@@ -121,7 +121,9 @@ func TestAProofForSmallValuesIsNotLabelledProved(t *testing.T) {
 	s := newSummary(subject)
 	part := claim.Part{Constants: []string{"Max=3"}, Properties: []string{"negative", "grows"}}
 	proof := &prove.Result{Options: prove.Options{Caps: prove.Caps{"term": 2}}}
-	s.provedWithin(&decide.Theorem{Goal: decide.Safety, Part: part, Proof: proof, Claim: claim.OfProof(subject.Program, proof, part)})
+	s.partlyProved([]*decide.Theorem{
+		{Goal: decide.Safety, Smaller: true, Part: part, Proof: proof, Claim: claim.OfProof(subject.Program, proof, part)},
+	})
 	const want = `negative = undecided as written; proved for small values
 too large = undecided
 low = undecided
@@ -147,7 +149,7 @@ func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
 		o, part := c.Request()
 		return fmt.Sprint(part.Properties, o.Caps)
 	}
-	got := fmt.Sprint(OfProof(subject, r).Remarks())
+	got := fmt.Sprint(OfProof(subject, r).Remarks(), nil)
 	const want = "[{Obstacle [{there is no proof: integers grow (term changes at terms.ded:3) }]} " +
 		"{Next [{prove safety under a cap: [negative too large] term=3}]}]"
 	if got != want {
@@ -172,7 +174,7 @@ func TestTheWitnessIsProminentOnlyWithoutInvariants(t *testing.T) {
 		subject.Run = func(failure.Spec, failure.Scenario) string { return "molly run terms.ded" }
 		properties := decided(subject.Program, "on", "off")
 		properties[len(properties)-1].Witness = &prove.Witness{}
-		s := OfProof(subject, &prove.Result{Verdict: prove.Proved, Properties: properties})
+		s := OfProof(subject, &prove.Result{Verdict: prove.Proved, Properties: properties}, nil)
 		if got := fmt.Sprint(s.Remarks()); strings.Contains(got, "molly run terms.ded") != want {
 			t.Errorf("%s has the remarks %s", source, got)
 		}

@@ -12,7 +12,7 @@ func (s *Summary) partlyProved(theorems []*decide.Theorem) {
 	for _, t := range theorems {
 		switch {
 		case t.Smaller:
-			s.provedWithin(t)
+			s.provedWithin(t, s.subject.Prove(t.Claim))
 		case t.Goal == decide.Safety:
 			s.safety = t.Claim
 			s.provedProperties(t)
@@ -33,8 +33,8 @@ func (s *Summary) provedProgress(t *decide.Theorem) {
 }
 
 // provedWithin states a proof for small values, and marks its properties. They are not proved as written.
-func (s *Summary) provedWithin(small *decide.Theorem) {
-	s.AddCommand(ProvedRow, small.Claim.ForSmallValues(small.Goal == decide.Progress), s.subject.Prove(small.Claim))
+func (s *Summary) provedWithin(small *decide.Theorem, command string) {
+	s.AddCommand(ProvedRow, small.Claim.ForSmallValues(small.Goal == decide.Progress), command)
 	for i := range s.Properties {
 		switch row := &s.Properties[i]; {
 		case !slices.Contains(small.Properties, row.Name), row.Label == Reached, row.Label == Proved:
