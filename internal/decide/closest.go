@@ -26,6 +26,8 @@ func advances(a *portfolio.Attempt, work meter.Work) bool {
 	return a.Prospect >= portfolio.Promising || (a.Prospect == portfolio.Plausible && work < judgedWork)
 }
 
+func (f *findings) noteTooSmall(scope *Theorem) { f.tooSmall = scope }
+
 // onlyTooSmall returns a proved scope that is too small to exercise some property, unless a larger one is proved.
 func (f *findings) onlyTooSmall() *Theorem {
 	if f.tooSmall == nil || f.scope != nil || f.recoveryScope != nil {

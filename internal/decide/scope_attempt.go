@@ -96,7 +96,7 @@ func (s *scopeProver) prove(ctx context.Context, instance roles.Instance) (scope
 	}
 	s.known.noteUnfinished(nil, s.progress)
 	if scope.Proof.Verdict == prove.Proved && !scope.passes() {
-		s.known.tooSmall = scope
+		s.known.noteTooSmall(scope)
 	}
 	if scope.passes() && scope.Proof.Recovery > 0 {
 		worktrace.Report(traced, worktrace.Proved)

@@ -22,10 +22,14 @@ var edits = map[Kind]string{
 }
 
 // Edit returns a change of the spec that removes an obstacle of the set, or "" if none is known. A refusal of the
-// lemmas comes first, because they are the only prover for a large spec.
-func (s Set) Edit() string {
+// lemmas comes first, because they are the only prover for a large spec. guarded means that each counter has a limit.
+func (s Set) Edit(guarded bool) string {
 	for _, o := range []*Obstacle{s.Lemmas, s.Proof} {
-		if o != nil && edits[o.Kind] != "" {
+		switch {
+		case o == nil, edits[o.Kind] == "":
+		case guarded && (o.Kind == ManyValues || o.Kind == LargeValues):
+			return "lower the limits of the counters, for example with -D"
+		default:
 			return o.fill(edits[o.Kind])
 		}
 	}

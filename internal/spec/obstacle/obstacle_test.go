@@ -73,3 +73,31 @@ func TestObstaclesMatchByKind(t *testing.T) {
 		t.Error("Equal accepts nil, or different fields")
 	}
 }
+
+func TestNoObstacleQuotesTheErrorOfAContext(t *testing.T) {
+	for _, limit := range []error{context.Canceled, context.DeadlineExceeded} {
+		for _, o := range []*obstacle.Obstacle{obstacle.Of(limit), obstacle.UncheckedCap.Because(limit), obstacle.Stopped.Because(obstacle.Other.Because(limit))} {
+			if strings.Contains(o.Error(), "context") {
+				t.Errorf("the obstacle for %v is %q", limit, o)
+			}
+		}
+	}
+}
+
+func TestEdit(t *testing.T) {
+	grows := obstacle.ManyValues.In("term")
+	for _, c := range []struct {
+		set     obstacle.Set
+		guarded bool
+		want    string
+	}{
+		{obstacle.Set{Proof: obstacle.EffortUsed.New()}, false, ""},
+		{obstacle.Set{Proof: grows}, false, "give the rules that increase term a guard, such as K < Max"},
+		{obstacle.Set{Proof: grows}, true, "lower the limits of the counters, for example with -D"},
+		{obstacle.Set{Proof: grows, Lemmas: obstacle.BoundedTransient.In("waits")}, true, "declare waits transient without within"},
+	} {
+		if got := c.set.Edit(c.guarded); got != c.want {
+			t.Errorf("the edit for %+v is %q, want %q", c.set, got, c.want)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"molly/internal/decide"
+	"molly/internal/spec/counter"
 	"molly/internal/spec/obstacle"
 	"molly/verify/prove"
 )
@@ -54,8 +55,8 @@ func (s *Summary) adviseAfterProof(r *prove.Result, o obstacle.Set, smaller *dec
 	if len(r.Options.Caps) > 0 && r.Recovery > 0 && len(s.subject.Program.Invariants()) > 1 && r.Safety == nil {
 		s.advise("to prove only the safety invariants, select them with --invariant NAME", "")
 	}
-	if edit := o.Edit(); edit != "" {
-		s.advise(edit, "")
+	if edit := s.edit(o); edit != "" {
+		s.advise("for a proof, "+edit, "")
 	}
 	s.advise("to check runs of bounded length, use molly verify", "")
 	if r.Cap != "" || r.Falling {
@@ -79,10 +80,16 @@ func (s *Summary) adviseOnClosest(a *decide.Answer) {
 	s.advise(step, s.subject.Prove(closest.Claim))
 }
 
+func (s *Summary) edit(o obstacle.Set) string {
+	sequences := counter.Sequences(s.subject.Program.WithoutFaults())
+	isEndless := func(q counter.Sequence) bool { return !q.IsLimited() }
+	return o.Edit(sequences != nil && !slices.ContainsFunc(sequences, isEndless))
+}
+
 // adviseOnEdit names the change of the spec that can give a proof.
 func (s *Summary) adviseOnEdit(a *decide.Answer, o obstacle.Set) {
 	tooLarge := o.Proof == nil || o.Proof.Kind == obstacle.EffortUsed
-	switch edit := o.Edit(); {
+	switch edit := s.edit(o); {
 	case edit != "":
 		s.advise("for a proof, "+edit, "")
 	case tooLarge && a.Smaller(decide.Safety) == nil && a.Smaller(decide.Progress) == nil:

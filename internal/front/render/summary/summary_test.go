@@ -72,7 +72,7 @@ func TestTheFirstLineStatesWhatIsProvedAndWhatIsOpen(t *testing.T) {
 		"a run of terms.ded violates its invariant, but a longer run might recover":      {Witness: &prove.Witness{}},
 	} {
 		r.Verdict = prove.Unknown
-		if got := OfProof(subject, &r).FirstLine(); got != "inconclusive: "+want {
+		if got := OfProof(subject, &r, nil).FirstLine(); got != "inconclusive: "+want {
 			t.Errorf("FirstLine() = %q, want %q after the keyword", got, want)
 		}
 	}
@@ -149,7 +149,7 @@ func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
 		o, part := c.Request()
 		return fmt.Sprint(part.Properties, o.Caps)
 	}
-	got := fmt.Sprint(OfProof(subject, r).Remarks(), nil)
+	got := fmt.Sprint(OfProof(subject, r, nil).Remarks(), nil)
 	const want = "[{Obstacle [{there is no proof: integers grow (term changes at terms.ded:3) }]} " +
 		"{Next [{prove safety under a cap: [negative too large] term=3}]}]"
 	if got != want {
