@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"testing"
 
+	"molly/datalog"
 	"molly/internal/induction/sample"
+	"molly/internal/induction/sentset"
 	"molly/internal/portfolio"
 )
 
@@ -68,5 +70,31 @@ func TestFalseSymmetryOfSamplesFallsBack(t *testing.T) {
 	}
 	if r := byLemmas(t, p, nil); r.Verdict != Proved {
 		t.Errorf("got %s (%s), want a proof", r.Verdict, r.NoLemmas)
+	}
+}
+
+// The nodes differ only in the time for which they wait before they ask.
+const staggered = `// molly: delay=1
+	role peer = "a", "b", "c";
+	persistent asked, heard;
+	patience("a", 1)@1..;  patience("b", 2)@1..;  patience("c", 3)@1..;
+	asked(N)@next, ask(M, N)@async :- patience(N, D), peer(M), notin asked(N) after D;
+	heard(M, N)@next :- ask(M, N);
+	never("unasked") :- heard(_, N), notin asked(N);`
+
+func TestDurationsOfFreeTimersKeepTheSymmetry(t *testing.T) {
+	p := parse(t, staggered)
+	m, err := newLemmaModel(p.Datalog(), optionsOfDirective(t, p))
+	must(t, err)
+	for timing, want := range map[sentset.Timing]bool{sentset.Untimed: true, sentset.Timeouts: false} {
+		abstract, err := m.abstraction(attempt{level: level{timing: timing}}, nil)
+		must(t, err)
+		s, err := sample.New(t.Context(), abstract, sample.Options{Symmetry: sample.FromSamples, MaxValues: DefaultMaxValues})
+		must(t, err)
+		must(t, s.Explore(t.Context(), 100))
+		must(t, s.Widen(t.Context(), 100))
+		if got := s.Symmetry.Class(datalog.String("c")) == datalog.String("a"); got != want {
+			t.Errorf("timing %d: a and c are symmetric: %v, want %v", timing, got, want)
+		}
 	}
 }

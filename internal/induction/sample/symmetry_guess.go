@@ -89,8 +89,20 @@ func unnamedStrings(m *sentset.Model, values []datalog.Value) []datalog.Value {
 }
 
 // fewRanked is the most unclassified nodes for which the samples are not consulted. A class among so few saves less
-// than a second round of sampling costs.
+// than a second round of sampling costs, unless the class is likely; see [ignoresDurations].
 const fewRanked = 4
+
+// ignoresDurations reports whether a timer has a duration that varies, as from node to node, but can expire at any
+// time. The first round then tells nodes apart that behave alike.
+func ignoresDurations(m *sentset.Model) bool {
+	for id, r := range m.Program.Relations {
+		checksDuration := r.Purpose == datalog.TickHelper && r.Abort != nil // only a duration that varies has a check
+		if checksDuration && m.Tracks(datalog.RelID(id)) {
+			return !m.Timing.InLockstep()
+		}
+	}
+	return false
+}
 
 // classesOfSamples finds symmetric nodes among those that the rules seem to tell apart. Rules can rank all nodes, as
 // for ballots or primaries, although the limits of an instance let only the first few ranks matter.
@@ -105,7 +117,7 @@ func (y *Symmetry) classesOfSamples() classes {
 		ranked = slices.DeleteFunc(ranked, func(v datalog.Value) bool { return v == later || v == first })
 	}
 	ranked = unnamedStrings(m, ranked)
-	if len(ranked) <= fewRanked {
+	if len(ranked) <= fewRanked && !ignoresDurations(m) {
 		return nil
 	}
 	return classify(ranked, func(swap renaming) bool {
