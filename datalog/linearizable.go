@@ -12,6 +12,10 @@ type Linearizable struct {
 	Calls, Returns RelID
 	PerKey         bool // the first argument of a call selects an object
 	Open           int  // the limit on the open operations of a client
+	// Unseated has, for each smaller limit from 1 on, the helper for the operations that exceed it. It is nil if the
+	// declaration states the limit. Overfull is the error for those that exceed Open.
+	Unseated []RelID
+	Overfull RelID
 
 	Object  string
 	Custom  bool // the program defines the object
@@ -92,6 +96,29 @@ func (p *Program) WithHistoryErrors() *Program {
 	w.Rules = slices.DeleteFunc(w.Rules, func(r Rule) bool {
 		return p.Relations[r.Head.Relation].Purpose.OfMonitor() && !needed[r.Head.Relation]
 	})
+	return w.finish()
+}
+
+// WithOpenLimit returns the program in which a client with more than n open operations is an error, for the
+// declarations that state no limit. If n is 0, it changes nothing. Relations and rules keep their numbers.
+//
+// It only turns rules into errors. So a run without an error is the same in both programs.
+func (p *Program) WithOpenLimit(n int) *Program {
+	if n < 1 {
+		return p
+	}
+	w := p.withSameInputs()
+	for _, l := range p.Linearizables {
+		for i, r := range p.Rules {
+			if n <= len(l.Unseated) && r.Head.Relation == l.Unseated[n-1] {
+				w.Rules[i].Head.Relation, w.Rules[i].Head.Args = l.Overfull, r.Head.Args[:p.Relations[l.Overfull].Arity()]
+				w.Rules[i].Aborts = true
+			}
+		}
+	}
+	if p.rewritten.result == p {
+		w.rewritten.source, w.rewritten.result = p.rewritten.source.WithOpenLimit(n), w.Program
+	}
 	return w.finish()
 }
 

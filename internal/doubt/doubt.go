@@ -141,7 +141,11 @@ func forRuns(ctx context.Context, runs decide.Problem) *datalog.Program {
 func shortRuns(ctx context.Context, source *dedalus.Program, o verify.Options, proof *prove.Result) decide.Problem {
 	o.Spec = proofBounds(ctx, source, o, proof)
 	o.Spec.Inputs = nil
-	return decide.Given(source.Datalog(), o)
+	p := source.Datalog()
+	if proof != nil && proof.Invariant != nil && len(proof.Options.Caps) == 0 {
+		p = p.WithOpenLimit(proof.Invariant.Open) // no run exceeds it, and the searches are far cheaper
+	}
+	return decide.Given(p, o)
 }
 
 func proofBounds(ctx context.Context, source *dedalus.Program, o verify.Options, proof *prove.Result) failure.Spec {

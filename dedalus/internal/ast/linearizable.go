@@ -14,5 +14,6 @@ type Linearizable struct {
 	Clients   []string
 	Keys      []string          // with PerKey, a superset of the keys that are strings
 	Slots     int               // for each client
+	Unseated  []string          // by slot, the helper for the operations that get neither it nor an earlier one
 	Helpers   map[string]string // the generated relations, by their names in the monitor's rules
 }

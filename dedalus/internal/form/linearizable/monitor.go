@@ -48,7 +48,7 @@ func newMonitor(s *unit.Desugaring, l *ast.Linearizable) *monitor {
 		"A": l.Variables("Argument", len(m.arguments())), "AnyA": wildcards(l.Span, len(m.arguments())),
 		"S": l.Variables("State", len(l.Initial)), "Zero": {zero(l.Span, m.result())},
 	}}
-	l.Helpers = map[string]string{}
+	l.Helpers, l.Unseated = map[string]string{}, nil
 	m.declare("invoked", datalog.Relation{Purpose: datalog.RecordedHelper})
 	m.declare("answered", datalog.Relation{Purpose: datalog.RecordedHelper, For: l.Done.Name})
 	m.declare("judged", datalog.Relation{Purpose: datalog.JudgedHelper})
@@ -166,6 +166,7 @@ func (m *monitor) seatOperations() {
 		delete(m.Helpers, "takes")
 		delete(m.Helpers, "passed")
 		m.add(seatRules, values)
+		m.Unseated = append(m.Unseated, m.Helpers["passed"])
 	}
 	m.add(slotRules+`overfull(C) :- passed(C, AnyK, _);`, nil)
 }
@@ -276,8 +277,13 @@ func Lower(u *unit.Unit, p *datalog.Program) {
 	for _, l := range u.Linearizables {
 		lowered := datalog.Linearizable{
 			Name: declaration{l, u}.name(), Pos: l.Pos, Object: l.Object.Name, PerKey: l.PerKey, Open: l.Slots,
-			Unchecked: l.Unchecked,
-			Call:      id(l.Call.Name), Done: id(l.Done.Name), Calls: id(l.Helpers["operation"]), Returns: id(l.Helpers["result"]),
+			Unchecked: l.Unchecked, Overfull: id(l.Helpers["overfull"]),
+			Call: id(l.Call.Name), Done: id(l.Done.Name), Calls: id(l.Helpers["operation"]), Returns: id(l.Helpers["result"]),
+		}
+		if l.Open == nil {
+			for _, name := range l.Unseated[:l.Slots-1] {
+				lowered.Unseated = append(lowered.Unseated, id(name))
+			}
 		}
 		_, builtIn := builtins[l.Object.Name]
 		lowered.Custom = !builtIn

@@ -11,6 +11,7 @@ import (
 
 // The monitor has a slot for each open operation, and each slot multiplies its states. This file estimates how
 // many it needs. The verdict does not depend on the estimate: a run that needs more ends with an error.
+// The estimate is generous, because it must suit every failure model. A proof tries smaller numbers first.
 
 const (
 	maxOpen     = 8  // operations of one client on one key

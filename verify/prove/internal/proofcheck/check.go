@@ -38,7 +38,7 @@ func (c *Proof) Check(ctx context.Context, source *dedalus.Program, hints Hints)
 	if err := c.CheckClaim(source); err != nil {
 		return Checked{}, invalid("%v", err)
 	}
-	p := source.Datalog()
+	p := source.Datalog().WithOpenLimit(c.Open)
 	switch {
 	case c.Inboxes != (p.Queues != nil):
 		return Checked{}, invalid("the field inboxes does not match the program's queues")

@@ -35,7 +35,7 @@ func (c *Proof) checkLemmas(ctx context.Context, p *datalog.Program) (Checked, e
 // checkLemmaFields rejects each claim that the check would not confirm.
 func (c *Proof) checkLemmaFields(p *datalog.Program) error {
 	rest := c.Invariant
-	rest.State, rest.Clauses, rest.Abstraction, rest.Labels = nil, nil, nil, nil
+	rest.State, rest.Clauses, rest.Abstraction, rest.Labels, rest.Open = nil, nil, nil, nil, 0
 	switch {
 	case c.Abstraction.Progress == nil && (!OnlySafety(p) || c.Recovery != 0):
 		return invalid("without the field progress, lemmas prove only never invariants")

@@ -44,6 +44,9 @@ type Invariant struct {
 	// Capacity is the most sendings that a FIFO link, or a queue for one message, holds on a reliable
 	// asynchronous network. It is 0 for other programs and networks.
 	Capacity int `json:"capacity,omitempty"`
+	// Open, if positive, means that the proof also excludes a client with more open operations, and so needs only
+	// that part of a monitor for linearizability. It applies to every kind of proof.
+	Open int `json:"open,omitempty"`
 	// Rounds is the number of rounds after EFF that the state counts.
 	Rounds int `json:"rounds"`
 	// State lists groups of variables that are always equal. All others are always false.
