@@ -37,6 +37,7 @@ func TestProofFindsTheFewestOpenOperations(t *testing.T) {
 	}{
 		{"waits", three, "", portfolio.All, 1},
 		{"by lemmas", waitingClient, "", portfolio.OnlyLemmas, 1},
+		{"by steps", waitingClient + "queue ask, done;", "async=yes", portfolio.OnlySteps, 1},
 		{"reads its clock", waitingClient + `late(C) :- localtime(C, T), T > 1, seq(C, _);`, "pauses=1", portfolio.All, 1},
 		{"duplicated return", three, "twice=yes", portfolio.All, 2},
 		{"gives up", waitingClient + givesUp, "", portfolio.All, 2},
