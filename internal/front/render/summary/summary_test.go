@@ -149,9 +149,13 @@ func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
 		o, part := c.Request()
 		return fmt.Sprint(part.Properties, o.Caps)
 	}
-	got := fmt.Sprint(OfProof(subject, r, nil).Remarks(), nil)
+	part := claim.Part{Properties: []string{"negative", "too large"}}
+	proof := &prove.Result{Options: prove.Options{Caps: prove.Caps{"term": 3}}}
+	capped := &decide.Theorem{Goal: decide.Safety, Smaller: true, Part: part, Proof: proof}
+	capped.Claim = claim.OfProof(subject.Program, proof, part)
+	got := fmt.Sprint(OfProof(subject, r, &decide.Answer{Theorems: []*decide.Theorem{capped}}).Remarks())
 	const want = "[{Obstacle [{there is no proof: integers grow (term changes at terms.ded:3) }]} " +
-		"{Next [{prove safety under a cap: [negative too large] term=3}]}]"
+		"{Next [{to accept that smaller instance, run: [negative too large] term=3}]}]"
 	if got != want {
 		t.Errorf("Remarks() = %s, want %s", got, want)
 	}
