@@ -14,6 +14,7 @@ var edits = map[Kind]string{
 	ManyTimeCases:     "move some comparisons of times from the clause at {pos} to a view",
 	CountsTimes:       "let the clause at {pos} count tuples of a view that has no times",
 	SumsWithTimes:     "let the clause at {pos} sum over a view that has no times",
+	TimedPart:         "send the times of {relations} in a message without parts",
 	ExactTimes:        "let the rule at {pos} compare the difference of two times with a duration",
 	ManyValues:        "give the rules that increase {relations} a guard, such as K < Max",
 	LargeValues:       "give the rules that increase {relations} a guard, such as K < Max",
