@@ -38,6 +38,7 @@ type sweepFlags struct {
 	page    pageFlag
 
 	crashesGiven bool
+	raisesEOT    bool // see fitMaxEOT
 }
 
 func (t *tool) sweepCommand() *cobra.Command {
@@ -49,7 +50,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	flags.VarP(&f.nodes, "nodes", "N", "node names")
 	flags.VarP(&f.crashes, "crashes", "c", "maximum number of crashes, or a range of maximums; a directive can raise the default")
 	f.wider.Register(c)
-	flags.IntVar(&f.maxEOT, "max-eot", 20, "largest EOT to try")
+	flags.IntVar(&f.maxEOT, "max-eot", 20, "largest EOT to try; the default rises if the runs without faults need more")
 	flags.BoolVar(&f.grid, "grid", false, "verify every combination of EOT and EFF")
 	flags.BoolVar(&f.each, "each", false, "sweep each file as a separate spec, and print one table")
 	flags.Var(&f.shifts, "shift",
@@ -76,6 +77,7 @@ func (f *sweepFlags) validate(c *cobra.Command) error {
 	}
 	f.sources.json = f.sources.json || f.format == "json"
 	f.crashesGiven = c.Flags().Changed("crashes")
+	f.raisesEOT = !c.Flags().Changed("max-eot") && !f.grid && !f.each && len(f.sweptInputs()) == 0
 	if f.maxEOT < 1 || f.maxEOT > dedalus.LargestEOT {
 		return usageError("--max-eot %d: must be between 1 and %d", f.maxEOT, dedalus.LargestEOT)
 	}
@@ -109,7 +111,28 @@ func (t *tool) beginSweep(f *sweepFlags, s sources, files []string) (*session, e
 		EOT: &f.maxEOT, EFF: &f.maxEOT, Crashes: &crashes, Nodes: f.nodes.List,
 		Outcomes: f.options.Outcomes, Solver: f.options.Solver, MaxFacts: f.options.MaxFacts,
 	}
-	return t.newSession(program, largest.With(f.wider.Settings()), modestly)
+	largest = largest.With(f.wider.Settings())
+	if f.raisesEOT {
+		t.fitMaxEOT(f, program, largest)
+	}
+	return t.newSession(program, largest, modestly)
+}
+
+// roundsForFaults is the time that a raised --max-eot leaves for faults and for recovery.
+const roundsForFaults = 10
+
+// fitMaxEOT raises the default of --max-eot if no path could begin below it. The bounds of largest point to that value.
+func (t *tool) fitMaxEOT(f *sweepFlags, program *molly.Program, largest molly.Options) {
+	s, err := program.UnlistedSetting(largest.Settings())
+	if err != nil {
+		return // it recurs
+	}
+	o := f.options
+	o.Spec, o.Nodes = s.Spec, s.Nodes
+	if needed := sweep.NeededEOT(t.Context(), program.Datalog(), o); needed > f.maxEOT {
+		f.maxEOT = min(needed+roundsForFaults, dedalus.LargestEOT)
+		t.Complain(fmt.Sprintf("note: the runs without faults need %d rounds, so the sweep uses --max-eot %d", needed, f.maxEOT))
+	}
 }
 
 // plan returns the sweep up to some number of crashes.

@@ -160,6 +160,7 @@ func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path, checked boo
 		p.printf("  %s up to %s\n", passed, pathSpec(*path.Largest))
 	case sweep.NoGoodRun:
 		p.printf("  %s: every EOT up to %d is vacuous or violates the invariant without faults\n", p.Paint(Doubt, "nothing to sweep"), maxEOT)
+		p.printf("  If the protocol needs more rounds, raise --max-eot.\n")
 	case sweep.Overflows:
 		p.printf("  error in the program; %s\n", held)
 	case sweep.Stopped:
