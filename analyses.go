@@ -79,7 +79,7 @@ func (q *Question) decide(ctx context.Context, o Search) (*Verdict, error) {
 	o.Properties = true
 	o.Prover = problem.Prover
 	problem.Options, problem.Effort, problem.Observer = o, q.effort, q.observer
-	return decide.Search(ctx, problem)
+	return decide.Search(ctx, q.stored.Supply(problem))
 }
 
 // Run executes one scenario and checks the invariant. It fails with a *verify.ProgramError, an

@@ -40,6 +40,7 @@ func (p *Program) Choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 		return nil, err
 	}
 	q.Elapsed, q.effort, q.observer = time.Since(start), how.Effort, how.Observer
+	q.stored = how.Stored
 	return q, nil
 }
 

@@ -21,6 +21,7 @@ func (q *Question) Conclude(ctx context.Context) (*Conclusion, error) {
 	}
 	return conclusion.Of(context.WithoutCancel(ctx), conclusion.Search{
 		Program: q.Datalog(), Outcomes: q.Outcomes, Verdict: v, Answer: q.Choice, Run: q.Run,
+		Beyond: q.ProvedBeyond(),
 	})
 }
 
@@ -34,4 +35,13 @@ func (q *Question) concluding(ctx context.Context, p Picture, goals []provenance
 		p.Conclusion, err = q.Conclude(ctx)
 	}
 	return p, err
+}
+
+// ProvedBeyond returns the answer of a certificate in [ChooseOptions] for runs beyond the given bounds, or nil.
+// It is no pass unless the verdict under those bounds is one.
+func (q *Question) ProvedBeyond() *Choice {
+	if q.Chosen {
+		return nil
+	}
+	return q.stored.Beyond(q.problem())
 }

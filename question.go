@@ -100,6 +100,7 @@ type Question struct {
 
 	given  *decide.Problem // see allRuns
 	effort int             // from [ChooseOptions]
+	stored *decide.Stored  // likewise; may be nil
 	// Lazily created evaluators of Program. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.
 	searched, shown *verify.World

@@ -33,6 +33,7 @@ type reportFlags struct {
 	effort    int
 	prototype bool
 	against   againstFlag
+	proof     proofFlag
 }
 
 func (t *tool) reportCommand() *cobra.Command {
@@ -46,6 +47,7 @@ func (t *tool) reportCommand() *cobra.Command {
 	flagvalue.Among(c, &f.prototype, "format",
 		"output format: an HTML page, or the file layout of the Molly prototype", []string{"html", "molly"}, false, true)
 	f.against.register(c)
+	f.proof.register(c)
 	f.registerSearch(c)
 	f.registerStrategy(c, "show one counterexample from each group of symmetric counterexamples")
 	completeDirectory(c, "output")
@@ -62,7 +64,15 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	}
 	ctx := c.Context()
 	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: recoveryFor(c), Prompt: true}
-	f.choose = f.against.loadAndVerify(f.sources, how)
+	if err := f.checkProofFlag(); err != nil {
+		return err
+	}
+	f.choose = func(t *tool, p *molly.Program, o molly.Options) (_ *molly.Question, err error) {
+		if how.Stored, err = f.proof.load(t, f.sources, p, o, atLeastSafety); err != nil {
+			return nil, err
+		}
+		return f.against.loadAndVerify(f.sources, how)(t, p, o)
+	}
 	e, err := f.begin(t, c, files) // also validates --limit
 	if err != nil {
 		return err
@@ -128,6 +138,18 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	refutedPastLimit := len(v.Findings) > 0 && decide.TooLarge(searchErr)
 	if (searchErr != nil && !refutedPastLimit) || page.written.Cut != nil || v.Inconclusive() != "" {
 		return ended(exitInconclusive)
+	}
+	return nil
+}
+
+// checkProofFlag rejects the flags with which a report cannot use --proof.
+func (f *reportFlags) checkProofFlag() error {
+	switch {
+	case f.proof.file == "":
+	case f.options.Strategy != verify.Auto:
+		return usageError("--proof cannot be combined with --strategy, because it replaces the search")
+	case f.proof.isIn(f.dir):
+		return usageError("-o %s: the report would replace the directory of --proof; choose another name", quote(f.dir))
 	}
 	return nil
 }

@@ -5,6 +5,8 @@ import (
 	"context"
 	"io"
 	"os"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -40,6 +42,25 @@ func TestLawVerdictIsTheTheoremWithTimedParts(t *testing.T) {
 func TestLawVerdictIsTheTheoremWithTimes(t *testing.T) {
 	tier.Slow(t, "several searches per program")
 	theorem.TestClocked(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))
+}
+
+func TestLawStoredProofs(t *testing.T) {
+	tier.Slow(t, "several searches per program")
+	theorem.TestStored(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full/4)))
+}
+
+// This command line applies a certificate to faults that it does not cover.
+func TestLawStoredProofsCanFail(t *testing.T) {
+	tier.Slow(t, "several searches per program")
+	ignoresFaults := func(in theorem.Invocation) (int, bool) {
+		if slices.Contains(in.Args, "--proof") {
+			in.Args = slices.DeleteFunc(slices.Clone(in.Args), func(arg string) bool { return slices.Contains(theorem.MoreFaults, arg) })
+		}
+		return runWithin(in)
+	}
+	if found := theorem.StoredFailures(t, ignoresFaults); !strings.Contains(found, "but verify has a counterexample") {
+		t.Errorf("a report that ignores the failure model is accepted: %s", found)
+	}
 }
 
 // runWithin is run with a timeout that counts work, so that a seed repeats on a busy machine.

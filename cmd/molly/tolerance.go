@@ -33,6 +33,7 @@ type toleranceFlags struct {
 	require []string
 	format  string
 	page    pageFlag
+	proof   proofFlag
 }
 
 // toleranceSpec is one argument of molly tolerance.
@@ -59,6 +60,7 @@ func (t *tool) toleranceCommand() *cobra.Command {
 	flagvalue.Among(c, &f.format, "format", "output format", formats, formats...)
 	flagvalue.Complete(c, "require", "own", "loss", "crashes=1", "restarts", "delay", "duplication", "async", "pauses", "skew", "combined")
 	f.page.register(c, "the table")
+	f.proof.register(c)
 	return c
 }
 
@@ -75,6 +77,10 @@ func (f *toleranceFlags) validate(c *cobra.Command, files []string) error {
 		return usageError("--effort %d: must be between 1 and %d", f.how.Effort, maxEffort)
 	case f.page.dir != "" && len(files) > 1:
 		return usageError("--report takes one spec, but %d were given", len(files))
+	case f.proof.file != "" && len(files) > 1:
+		return usageError("--proof takes one spec, but %d were given", len(files))
+	case f.proof.isIn(f.page.dir):
+		return usageError("--report %s: the report would replace the directory of --proof; choose another name", quote(f.page.dir))
 	}
 	if f.sources.json {
 		f.format = "json"
@@ -121,6 +127,11 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	if s.source, err = t.load(f.sources, []string{file}); err != nil {
 		return err
 	}
+	stored, err := f.proof.load(t, f.sources, s.source, options(f.spec, f.options), ownRow)
+	if err != nil {
+		return err
+	}
+	f.how = tolerance.WithProof(stored, f.how)
 	choose := requiringBounds(tolerance.Choosing(f.how))
 	t.previewWarnings(f.sources, s.source, options(f.spec, f.options))
 	if s.session, err = t.newSession(s.source, options(f.spec, f.options), choose); err != nil {

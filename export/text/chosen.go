@@ -18,6 +18,8 @@ type Further struct {
 	Err error // an error in the program, or in Molly, under other bounds
 	// Grown is set if the search had more nodes instead of larger bounds.
 	Grown *tolerance.Row
+	// Stored means that a certificate has replaced the search.
+	Stored bool
 }
 
 // Command returns the command that shows the counterexample or the error, or "".
@@ -58,6 +60,9 @@ func (f *Further) Place() string {
 
 // theorem states that proof.
 func (f *Further) theorem() string {
+	if f.Stored { // the given bounds have exercised its invariants
+		return f.Answer.Claim().Sentence("the certificate proves that it")
+	}
 	text := f.Answer.Claim().Sentence("a further search proves that it")
 	if f.Answer.WholeProof().Grounds().Vacuous {
 		text += ", but an invariant is always vacuous"
@@ -67,6 +72,9 @@ func (f *Further) theorem() string {
 
 // withoutPass states the use of that proof if the given bounds are no pass.
 func (f *Further) withoutPass() string {
+	if f.Stored {
+		return "the certificate excludes a violation in longer runs too"
+	}
 	if f.Answer.WholeProof().Grounds().Vacuous {
 		return "an invariant is vacuous in longer runs too"
 	}

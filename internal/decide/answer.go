@@ -103,6 +103,8 @@ type Options struct {
 	EffortIfLarge int
 	// Smaller, if set, is a proof of the same spec in which one role has fewer nodes.
 	Smaller *prove.Result
+	// Stored, if set, replaces the searches for the properties that it covers.
+	Stored *Stored
 
 	plan plan // replaces the default; see [Options.searches]
 }

@@ -17,7 +17,7 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	p.Observer = nil // the copies of the problem belong to other searches
 	if o.EffortIfLarge > 0 && p.isLarge(ctx) {
 		runs := OnlyRuns(o.EffortIfLarge)
-		runs.Observer = o.Observer
+		runs.Observer, runs.Stored = o.Observer, o.Stored
 		o = runs
 	}
 	o.Modest = o.Modest || o.Prompt
@@ -51,6 +51,7 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
 	s.known.lacksProof(obstacle.OrStated(nil, o.NoProof))
 	s.prover.recovery, s.prover.smaller = o.Recovery, o.Smaller
+	s.stored = o.Stored
 	s.problem.Seed = cmp.Or(o.Seed, s.problem.Seed)
 	s.status.send, s.status.observer = o.Progress, o.Observer
 	s.status.report()

@@ -25,6 +25,7 @@ type scheduler struct {
 	deepening *deepening // it certifies the bounds of the answer
 	prover    *prover
 	guide     *guide
+	stored    *Stored // may be nil
 
 	plan     plan
 	running  []engine // those of the plan that apply
@@ -79,9 +80,11 @@ func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) 
 			tasks = append(tasks, meter.Task{Share: e.share, Run: func(turn context.Context) bool { return s.run(turn, e) }})
 		}
 	}
-	meter.Interleave(s.status.publishingShare(ctx, s.budget), tasks...)
-	if s.active[s.running[0].name] { // the context had ended before its first turn, and it reports that limit
-		tasks[0].Run(ctx)
+	if !s.adoptStored(ctx) {
+		meter.Interleave(s.status.publishingShare(ctx, s.budget), tasks...)
+		if s.active[s.running[0].name] { // the context had ended before its first turn, and it reports that limit
+			tasks[0].Run(ctx)
+		}
 	}
 	s.known.endTurns(cmp.Or(context.Cause(ctx), meter.ErrExhausted))
 }

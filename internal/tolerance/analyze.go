@@ -42,6 +42,7 @@ type Options struct {
 
 	known       *decide.Answer  // see [After]
 	open        *decide.Problem // see [Asked]
+	stored      *decide.Stored  // see [WithProof]
 	ownBreaks   bool            // see [AfterBreak]
 	onBreak     func(*Row)      // see [OnBreak]
 	slowOwnWork meter.Work      // replaces the constant in tests
@@ -58,6 +59,12 @@ func After(pass decide.Answer, o Options) Options {
 // Asked returns options for a problem whose bounds Molly has chosen. It is nil if the user has given them.
 func Asked(open *decide.Problem, o Options) Options {
 	o.open = open
+	return o
+}
+
+// WithProof returns options that use a certificate, which may be nil, in each row that it covers.
+func WithProof(stored *decide.Stored, o Options) Options {
+	o.stored = stored
 	return o
 }
 
@@ -188,9 +195,7 @@ func (a *analysis) checkInOrder(ctx context.Context, order []assumption) {
 		others, awaited := neighbors{smaller: a.base}, []*sync.WaitGroup(nil)
 		for _, earlier := range order[:i] {
 			switch {
-			case a.large: // all sampled rows take the same work
-				continue
-			case earlier.name == added.extends:
+			case earlier.name == added.extends && !a.large: // all sampled rows take the same work
 				others.smaller = rows[earlier.name]
 			case earlier.within == added.name:
 				others.narrower = append(others.narrower, rows[earlier.name])
@@ -354,5 +359,5 @@ func (a *analysis) ownVerdict(ctx context.Context, runs decide.Problem) (*verify
 	if a.known != nil {
 		return a.known.Verdict.UnderItsBounds(), nil
 	}
-	return decide.Verify(ctx, runs)
+	return decide.Verify(ctx, a.stored.Supply(runs))
 }

@@ -41,6 +41,9 @@ func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check,
 	if a.large {
 		c.how = decide.OnlyRuns(a.samplingEffort(row))
 	}
+	if row.Roles == nil { // other roles make another program
+		c.how.Stored = a.stored
+	}
 	return c, err
 }
 

@@ -14,7 +14,7 @@ import (
 
 // Choosing returns the options with which to choose the bounds of the own model.
 func Choosing(o Options) decide.Options {
-	how := decide.Options{Prompt: true}
+	how := decide.Options{Prompt: true, Stored: o.stored}
 	how.EffortIfLarge = decide.SamplingEffort * max(o.Effort, 1)
 	return how
 }
@@ -59,7 +59,7 @@ func (a *analysis) sampleOwnAndAssumptions(ctx context.Context) {
 		own.Verdict, own.Hint = Breaks, recalled.Hint
 		a.chooseBase(true)
 	}
-	if own.Verdict != recalled.Verdict { // the other rows now start from a model without faults
+	if own.Verdict == Breaks && recalled.Verdict != Breaks { // the other rows now start from a model without faults
 		a.announce(own)
 		a.checkAssumptions(ctx)
 	}
@@ -133,13 +133,13 @@ func (c *check) breakOfClass(ctx context.Context, known *Outcome) *Outcome {
 // proveOwn attempts the proof, and strengthens the rows that it covers.
 func (a *analysis) proveOwn(ctx context.Context) {
 	own := a.Own()
-	if own.Verdict == Breaks || ctx.Err() != nil {
+	if own.Verdict == Breaks || (ctx.Err() != nil && !own.Verdict.Holds()) {
 		return
 	}
 	a.pool.run("a proof", func() error {
 		problem := own.Problem(a.search)
 		problem.Source = a.source
-		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Seed: 1, NoDeepening: true}
+		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Seed: 1, NoDeepening: true, Stored: a.stored}
 		answer, err := decide.Decide(ctx, problem, how)
 		if err == nil {
 			a.known = answer
@@ -155,6 +155,8 @@ func (a *analysis) proveOwn(ctx context.Context) {
 		if a.Inconclusive == "" {
 			a.adoptProof(proof)
 		}
+	case own.Verdict.Holds(): // a certificate has proved each class, but the checks of the classes omit the claims
+		a.Inconclusive = "the search for runs that reach the sometimes claims has not finished"
 	case scope != nil && slices.Equal(decide.NeverNames(a.Program), a.Safety):
 		for _, row := range a.safetyCoveredBy(scope.Proof) {
 			row.Safety.scope = scope

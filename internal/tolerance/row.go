@@ -113,7 +113,9 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 		return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: err.Error()}, err
 	}
 	for _, narrower := range others.narrower {
-		if broken := a.admitted(ctx, c, row, narrower, class(narrower)); broken != nil && broken.Minimal {
+		broken := a.admitted(ctx, c, row, narrower, class(narrower))
+		// Further sampled runs would hardly find a smaller scenario.
+		if broken != nil && broken.Verdict == Breaks && (broken.Minimal || a.large) {
 			return broken, nil
 		}
 	}
@@ -124,15 +126,15 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 		return proved, nil
 	}
 	if known := a.knownRuns(ctx, row, c, names); known != nil {
-		return known, nil
+		return c.minimized(ctx, known), nil
 	}
 	found, err := c.decide(ctx)
 	if len(found.Scenario.Crashes()) > 0 && a.onlyRestarts(row) && !c.Program.JudgesPersistence() {
-		c.Program = exemptingCrashes(c.Program)
+		c.Program, c.how.Stored = exemptingCrashes(c.Program), nil
 		found, err = c.decide(ctx)
 		found.IfRestarted = found.Verdict.Holds() || found.Runs > 0
 	}
-	return found, fatal(err, row)
+	return c.minimized(ctx, found), fatal(err, row)
 }
 
 // knownProof returns the outcome of a check of the own row, if the choice of its bounds has proved it.

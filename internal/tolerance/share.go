@@ -39,6 +39,9 @@ func (a *analysis) share(ctx context.Context, rows []Row) (breaks bool) {
 				a.conclude(ctx, row)
 				changed = true
 				breaks = breaks || (row.Verdict == Breaks && row.Name != CombinedRow)
+			} else if a.takeSmallerBreaks(ctx, row, rows) {
+				a.conclude(ctx, row)
+				changed = true
 			}
 		}
 	}

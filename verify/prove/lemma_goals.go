@@ -139,7 +139,7 @@ func (x *induction) uniqueKeys() (list []datalog.RelID) {
 }
 
 // premiseFor returns the premise that an atom holds.
-func (x *induction) premiseFor(a atom) datalog.Atom {
+func (x *watcher) premiseFor(a atom) datalog.Atom {
 	premise := datalog.Atom{Relation: a.relation}
 	for i := range x.relations[a.relation].Types {
 		term := datalog.Term{Kind: datalog.Wildcard}

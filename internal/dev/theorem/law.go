@@ -64,6 +64,11 @@ func testFamily(t *testing.T, molly Molly, family generator, firstSeed uint64, p
 }
 
 func testAll(t *testing.T, molly Molly, generators []generator, firstSeed uint64, programs int) tally {
+	return testEach(t, molly, generators, firstSeed, programs, (*trial).runAll)
+}
+
+// testEach runs some steps on each program.
+func testEach(t *testing.T, molly Molly, generators []generator, firstSeed uint64, programs int, steps func(*trial)) tally {
 	var lock sync.Mutex
 	var workers sync.WaitGroup
 	seeds, total := make(chan uint64), tally{}
@@ -71,7 +76,7 @@ func testAll(t *testing.T, molly Molly, generators []generator, firstSeed uint64
 		dir := t.TempDir()
 		workers.Go(func() {
 			for seed := range seeds {
-				trial := try(t.Context(), molly, generators, dir, seed)
+				trial := try(t.Context(), molly, generators, dir, seed, steps)
 				lock.Lock()
 				total.add(trial)
 				lock.Unlock()
@@ -92,7 +97,7 @@ func testAll(t *testing.T, molly Molly, generators []generator, firstSeed uint64
 	return total
 }
 
-func try(ctx context.Context, molly Molly, generators []generator, parent string, seed uint64) *trial {
+func try(ctx context.Context, molly Molly, generators []generator, parent string, seed uint64, steps func(*trial)) *trial {
 	t := &trial{ctx: ctx, random: rand.New(rand.NewPCG(24, seed)), molly: molly, counts: map[string]int{}}
 	t.shares = rand.New(rand.NewPCG(25, seed))
 	var err error
@@ -106,6 +111,11 @@ func try(ctx context.Context, molly Molly, generators []generator, parent string
 		return t
 	}
 	defer os.RemoveAll(t.dir)
+	steps(t)
+	return t
+}
+
+func (t *trial) runAll() {
 	t.runCommands()
 	if !t.onlyProve {
 		t.readFrontEnds()
@@ -113,7 +123,6 @@ func try(ctx context.Context, molly Molly, generators []generator, parent string
 	}
 	t.judgeClaims()
 	t.checkProofsAgainstFindings()
-	return t
 }
 
 func (t *trial) String() string {

@@ -29,6 +29,7 @@ type Search struct {
 	Outcomes verify.Outcomes
 	Verdict  *verify.Verdict
 	Answer   *decide.Answer // nil if the bounds were given
+	Beyond   *decide.Answer // a proof that includes the given bounds, or nil
 	// Run executes a scenario under the bounds of Verdict.
 	Run func(context.Context, failure.Scenario) (*verify.Judged, error)
 }
@@ -40,6 +41,9 @@ const subject = "the protocol"
 func Of(ctx context.Context, s Search) (*Conclusion, error) {
 	v := story.Verdict{Faults: s.Verdict.Spec.Describe(), Bounds: s.Verdict.Spec}
 	stated := decide.ClaimOfSearch(s.Answer, s.Program, s.Verdict, s.Outcomes)
+	if stated != nil && s.Beyond != nil {
+		stated = s.Beyond.Claim()
+	}
 	if s.Answer != nil && s.Answer.Asked.OpenEOT && s.Answer.Asked.OpenEFF {
 		v.Faults = claim.Faults(s.Program, s.Answer.Asked.Spec)
 	}

@@ -30,6 +30,9 @@ func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Fu
 	} else if r.Choice != nil {
 		return r.oneMoreNode(ctx, progress)
 	}
+	if proved := r.Question.ProvedBeyond(); proved != nil {
+		return &text.Further{Answer: proved, Stored: true}
+	}
 	answer, err := decide.Further(ctx, r.problem(), r.work, progress)
 	return &text.Further{Answer: answer, Err: err}
 }
