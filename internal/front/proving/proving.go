@@ -5,6 +5,7 @@ package proving
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -119,10 +120,11 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 	return nil
 }
 
-// proveSmaller searches the smaller instances after a failed proof, or returns nil. If they show a violation of the spec,
-// that becomes the witness of the result.
+// proveSmaller searches the smaller instances after a failed proof, or returns nil. If one of their runs violates the spec
+// or has an error, it becomes the witness of the result.
 func (a *Attempt) proveSmaller(ctx context.Context, r *prove.Result) (*decide.Answer, error) {
-	if a.OnlyAsWritten {
+	chosen := len(r.Options.Caps) > 0 && r.Cap == "" // the user has limited all that grows
+	if a.OnlyAsWritten || chosen {
 		return nil, nil
 	}
 	var progress func(string)
@@ -131,6 +133,10 @@ func (a *Attempt) proveSmaller(ctx context.Context, r *prove.Result) (*decide.An
 	}
 	source := a.Question.Source().Program
 	smaller, err := decide.ProveSmaller(ctx, source, r, progress)
+	bounded, hasBounds := errors.AsType[*decide.Error](err)
+	if wrong, inProgram := errors.AsType[*verify.ProgramError](err); hasBounds && inProgram {
+		r.Witness = &prove.Witness{Spec: bounded.Spec, Scenario: wrong.Scenario}
+	}
 	if err != nil || smaller.Verdict == nil {
 		return smaller, err
 	}

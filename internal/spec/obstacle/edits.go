@@ -31,7 +31,9 @@ func (s Set) Edit(guarded bool) string {
 		case guarded && (o.Kind == ManyValues || o.Kind == LargeValues):
 			return "lower the limits of the counters, for example with -D"
 		default:
-			return o.fill(edits[o.Kind])
+			first := *o
+			first.Relations = o.Relations[:min(len(o.Relations), 1)] // the others usually copy its values
+			return first.fill(edits[o.Kind])
 		}
 	}
 	return ""

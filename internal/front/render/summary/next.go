@@ -48,7 +48,11 @@ func (s *Summary) adviseAfterProof(r *prove.Result, o obstacle.Set, smaller *dec
 	if smaller != nil {
 		for _, t := range smaller.Theorems {
 			s.provedWithin(t, "")
-			s.advise("to accept that smaller instance, run:", s.subject.Prove(t.Claim))
+			step := "to accept that smaller instance, run:"
+			if t.Goal == decide.Progress && len(smaller.Theorems) > 1 {
+				step = "and for progress:"
+			}
+			s.AddCommand(NextRow, step, s.subject.Prove(t.Claim))
 		}
 		s.adviseOnClosest(smaller)
 	}

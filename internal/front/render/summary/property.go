@@ -42,8 +42,9 @@ type Property struct {
 	Label  Label
 	Detail string // continues the label, and so begins with a space or with punctuation
 
-	kind  datalog.PropertyKind
-	cause datalog.Position // the rule or premise that Detail blames, if any
+	isSafeAtFirst bool // Detail has the rounds without a violation
+	kind          datalog.PropertyKind
+	cause         datalog.Position // the rule or premise that Detail blames, if any
 }
 
 // usesDefault reports whether the default invariant applies to a program.
@@ -96,6 +97,7 @@ func (s *Summary) safeFor(rounds int) {
 	for i, row := range s.Properties {
 		if rounds > 0 && row.kind == datalog.NeverProperty && row.Label == Undecided {
 			s.Properties[i].set(Undecided, ": no violation in the first %s", numeral.Count(rounds, "round"))
+			s.Properties[i].isSafeAtFirst = true
 		}
 	}
 }

@@ -40,7 +40,7 @@ func (s *Summary) provedWithin(small *decide.Theorem, command string) {
 		case !slices.Contains(small.Properties, row.Name), row.Label == Reached, row.Label == Proved:
 		case row.kind == datalog.SometimesProperty:
 			row.set(Reached, " in the proof for small values")
-		case row.Label == NoViolation:
+		case row.Label == NoViolation, row.isSafeAtFirst:
 			row.Detail += "; proved for small values"
 		default:
 			row.set(Undecided, " as written; proved for small values")
