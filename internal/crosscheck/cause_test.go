@@ -241,6 +241,30 @@ func TestCauseWithoutARewriteIsIncomplete(t *testing.T) {
 	}
 }
 
+// The receiver acts on the third item, so the chart draws it separately.
+func TestSeriesWithAGapIsRejected(t *testing.T) {
+	q, v := verified(t, `// molly: nodes=a,b eot=8 eff=0 crashes=0
+		persistent seen;
+		item("b", T)@async :- now("a", T);
+		seen(N)@next :- item(N, 3);
+		never(N) :- seen(N), now(N, 8);`, molly.Options{})
+	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0, waits.DefaultWork)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if problems := e.Check(t.Context()); problems != nil {
+		t.Errorf("the whole cause has problems: %v", problems)
+	}
+	for _, s := range e.Story.Charted(nil) {
+		if again := e.Story.Look(s).Again; len(again) > 2 {
+			again[0] = again[1]
+		}
+	}
+	if !slices.ContainsFunc(e.Check(t.Context()), func(p causes.Problem) bool { return p.Kind == "false series" }) {
+		t.Error("a series without its second number passes")
+	}
+}
+
 // The spec gives the node its shard, so a reader cannot guess that the node never had it.
 func TestCauseWithoutAMissedFactIsRejected(t *testing.T) {
 	q, v := verified(t, `// molly: nodes=a,b eot=4 eff=3 crashes=1 restarts=1

@@ -54,7 +54,8 @@ func (c *checker) figures(ctx context.Context) {
 	c.counts()
 }
 
-// counts checks that a label stands for later steps with other values only if it has an ellipsis.
+// counts checks that a label stands for later steps with other values only if it has an ellipsis, and that
+// their numbers then change by a constant.
 func (c *checker) counts() {
 	charted := wording.Labeler{Story: c.Story, Charted: true}
 	for _, s := range c.Story.Charted(nil) {
@@ -68,7 +69,23 @@ func (c *checker) counts() {
 				c.report("false count", "%s at time %d: %s", s.Node, s.Time, label)
 			}
 		}
+		if !isArithmetic(append([]*story.Step{s}, c.Story.Look(s).Again...)) {
+			c.report("false series", "%s at time %d: %s", s.Node, s.Time, label)
+		}
 	}
+}
+
+// isArithmetic reports whether each number of some steps is the mean of its neighbors.
+func isArithmetic(series []*story.Step) bool {
+	for i := 1; i+1 < len(series); i++ {
+		before, after := series[i-1].Subject().Args, series[i+1].Subject().Args
+		for k, v := range series[i].Subject().Args {
+			if v.Type() == datalog.Integer && before[k].Number()+after[k].Number() != 2*v.Number() {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // order checks that no arrowhead touches a lifeline above a message that the node sends before that arrival.

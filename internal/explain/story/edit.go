@@ -145,9 +145,10 @@ func (s *Story) withoutRetransmissions(steps []*Step) []*Step {
 			firsts[key] = m
 			return false
 		}
-		if look.Omitted && look.Into == nil && !look.kept {
-			look.Into = first
-			s.look(first).Again = append(s.look(first).Again, m)
+		if s.look(first).Varies { // its count is that of a series with other numbers
+			firsts[key] = m
+		} else if look.Omitted && look.Into == nil && !look.kept {
+			s.addRepetition(first, m)
 		}
 		return look.Into != nil
 	})

@@ -161,20 +161,28 @@ func (m *Moment) InConflict() bool {
 func (s *Step) Counterpart(m *Moment, varies bool) *Step {
 	var similar *Step
 	for _, other := range m.Steps {
-		if other.Kind != s.Kind || other.To != s.To || other.Subject().Relation != s.Subject().Relation ||
-			other.Message().Delivery.Copy != s.Message().Delivery.Copy ||
-			(other.Refusal().Ignored && s.Refusal().Ignored && other.Trigger.Node != s.Trigger.Node) {
+		if !s.resembles(other) {
 			continue
 		}
 		if slices.Equal(other.Subject().Args, s.Subject().Args) {
 			return other
 		}
-		sameStrings := func(v, w datalog.Value) bool { return v == w || v.Type() == datalog.Integer }
-		if varies && similar == nil && slices.EqualFunc(other.Subject().Args, s.Subject().Args, sameStrings) {
+		if varies && similar == nil {
 			similar = other
 		}
 	}
 	return similar
+}
+
+// resembles reports whether two steps differ at most in their rounds and numbers.
+func (s *Step) resembles(other *Step) bool {
+	if other.Kind != s.Kind || other.To != s.To || other.Subject().Relation != s.Subject().Relation ||
+		other.Message().Delivery.Copy != s.Message().Delivery.Copy ||
+		(other.Refusal().Ignored && s.Refusal().Ignored && other.Trigger.Node != s.Trigger.Node) {
+		return false
+	}
+	sameStrings := func(v, w datalog.Value) bool { return v == w || v.Type() == datalog.Integer }
+	return slices.EqualFunc(other.Subject().Args, s.Subject().Args, sameStrings)
 }
 
 // foldSeries folds the repetition among the handlers of one node: a counter that changes by a constant
@@ -268,9 +276,13 @@ func (f *folder) foldSteps() {
 		}
 	}
 	for _, l := range f.story.Lines {
+		if l.Varies {
+			f.foldCounting(l)
+			continue
+		}
 		for _, later := range l.Again {
-			for _, s := range f.foldInto(l.Moment, later, l.Varies) {
-				f.story.look(f.story.look(s).Into).Again = append(f.story.look(f.story.look(s).Into).Again, s)
+			for _, s := range f.foldInto(l.Moment, later, false) {
+				f.story.addRepetition(f.story.look(s).Into, s)
 			}
 		}
 	}

@@ -66,13 +66,30 @@ func (s *Story) Representative(step *Step) *Step {
 	return step
 }
 
-// separate lets a step stand for itself again.
+// separate lets a step stand for itself again. If it is part of a series whose numbers change, it also takes
+// over the rest of the series, because a label cannot show a gap.
 func (s *Story) separate(step *Step) {
-	if l := s.look(step); l.Into != nil {
-		first := s.look(l.Into)
-		isStep := func(later *Step) bool { return later == step }
-		first.Again = slices.DeleteFunc(first.Again, isStep)
-		first.turns = slices.DeleteFunc(first.turns, isStep)
-		l.Into = nil
+	l := s.look(step)
+	if l.Into == nil {
+		return
 	}
+	first := s.look(l.Into)
+	if i := slices.Index(first.Again, step); i >= 0 && first.Varies {
+		for _, later := range first.Again[i+1:] {
+			s.addRepetition(step, later)
+		}
+		first.Again = first.Again[:i]
+	}
+	isStep := func(later *Step) bool { return later == step }
+	first.Again = slices.DeleteFunc(first.Again, isStep)
+	first.turns = slices.DeleteFunc(first.turns, isStep)
+	l.Into = nil
+}
+
+// addRepetition lets a step stand for a later one.
+func (s *Story) addRepetition(first, later *Step) {
+	l := s.look(first)
+	l.Again = append(l.Again, later)
+	l.Varies = l.Varies || !first.hasValuesOf(later)
+	s.look(later).Into = first
 }

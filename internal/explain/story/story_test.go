@@ -73,6 +73,45 @@ func TestRepeatedStepsFold(t *testing.T) {
 	checkSteps(t, s, s.Look(s.Steps[0]).Again, "a:ping@2 a:ping@3 a:ping@4")
 }
 
+// chartedSeries lists the charted messages of a run. Each has the numbers of those for which it stands.
+func chartedSeries(s *story.Story) string {
+	var list []string
+	for _, step := range s.Charted(nil) {
+		if step.Kind != story.Message {
+			continue
+		}
+		numbers := step.Tuple.Args[1].String()
+		for _, later := range s.Look(step).Again {
+			numbers += "," + later.Tuple.Args[1].String()
+		}
+		list = append(list, numbers)
+	}
+	return strings.Join(list, " ")
+}
+
+func TestSeriesHasNoGaps(t *testing.T) {
+	const counter = `persistent seen;
+		seen(N)@next :- item(N, 0);
+		item("b", T)@async :- now("a", T);
+		never("late") :- now("a", 7);`
+	for name, c := range map[string]struct {
+		rules string
+		edit  story.Edit
+		want  string
+	}{
+		"plain":            {want: "1,2,3,4,5,6"},
+		"receiver acts":    {rules: `seen(N)@next :- item(N, 3);`, want: "1,2 3,4,5,6"},
+		"author keeps one": {edit: story.Edit{Mark: []story.Selector{{Relation: "item", First: 4, Last: 4}}}, want: "1,2,3 4,5,6"},
+		"sliding window":   {rules: `item("b", T + 1)@async :- now("a", T);`, want: "1,2,3,4,5,6 2,3,4,5,6,7"},
+	} {
+		s := tell(t, runs.Of(t, counter+c.rules, "a,b", 7), "never late")
+		s.Apply(c.edit)
+		if got := chartedSeries(s); got != c.want {
+			t.Errorf("%s: got the series %s, want %s", name, got, c.want)
+		}
+	}
+}
+
 func TestEditsSelectSteps(t *testing.T) {
 	s := tell(t, runs.Of(t, pings, "a,b", 5), "never seen")
 	s.Apply(story.Edit{
