@@ -30,10 +30,10 @@ func (s Style) Explanation(w io.Writer, subject Subject, graph *cause.Explanatio
 		if graph.Cause != nil && len(violated) > 0 {
 			violated = explainedFirst(subject, violated, graph.Cause)
 			p.printf("%s\n", violations(subject, violated, graph.Cause))
-			p.printf("%s\n%s\n", p.Paint(Title, "Cause"), indent(p.cause(graph.Cause)))
 			if outline := p.outline(graph.Cause); outline != "" {
 				p.printf("%s\n%s\n", p.Paint(Title, "Outline"), indent(outline))
 			}
+			p.printf("%s\n%s\n", p.Paint(Title, "Cause"), indent(p.cause(graph.Cause)))
 		}
 		p.printf("%s", brief(graph, o))
 	}

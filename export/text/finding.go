@@ -76,17 +76,17 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		violated += "  (" + why.Unexplained + ")\n"
 	}
 	section(title, violated)
+	if a := why.Against; why.Cause != nil && !why.Verbose && a != nil && a.Node != "" {
+		why.Cause.Story.Show(a.Node, a.Time)
+	}
+	outline := p.outline(why.Cause)
+	section("Outline", outline)
 	if why.Cause != nil && why.Verbose {
 		section("Cause", why.Cause.Timeline())
 		section("Possible causes", p.guesses(why.Cause))
 	} else if why.Cause != nil {
-		if a := why.Against; a != nil && a.Node != "" {
-			why.Cause.Story.Show(a.Node, a.Time)
-		}
 		section("Cause", p.cause(why.Cause))
 	}
-	outline := p.outline(why.Cause)
-	section("Outline", outline)
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())
 	}
@@ -101,7 +101,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		}
 	}
 	explain := s.Command("explain", f.Scenario)
-	if outline != "" { // a second long command would push it off the screen
+	if outline != "" { // the command of a long run takes several lines
 		explain = "(the commands explain and draw take the same arguments)"
 	}
 	section("To reproduce", s.Command("run", f.Scenario)+"\n"+explain+"\n")
