@@ -256,7 +256,7 @@ func TestSeriesWithAGapIsRejected(t *testing.T) {
 		t.Errorf("the whole cause has problems: %v", problems)
 	}
 	for _, s := range e.Story.Charted(nil) {
-		if again := e.Story.Look(s).Again; len(again) > 2 {
+		if again := e.Story.Look(s).Again; len(again) > 1 {
 			again[0] = again[1]
 		}
 	}
