@@ -5,7 +5,7 @@ var rare = map[string]string{
 	"idle.ded": `role server = "a", "b";
 persistent got, sent;
 may value("a", 1)@1;
-sent(N, V), ping("b", V)@async :- value(N, V), server(N);
+sent(N, V), ping(M, V)@async :- value(N, V), server(M);
 got(N, V) :- ping(N, V);
 never("invented") :- got(_, V), notin sent(_, V);`,
 	"two-flaws.ded": `// molly: nodes=a
@@ -29,6 +29,7 @@ p("a")@1;
 sometimes("p") :- p(_);
 `,
 	"limited.ded": `// molly: nodes=a
+// lint:file-ignore self-send it is a counter
 const Max = 1000000;
 ping("a", 0)@1;
 ping(N, K + 1)@async :- ping(N, K), K < Max;
@@ -75,6 +76,7 @@ seq(N, K + 1)@next :- seq(N, K);
 log("b", K * K * K)@async :- seq("a", K);
 total(N, sum<K>) :- log(N, K);
 audit("a", S)@async :- total(N, S), seq(N, 40);
+// lint:file-ignore unread the audit only comes late
 persistent audited;
 audited(N, S) :- audit(N, S);
 never("too large", N) :- total(N, S), seq(N, K), S > K * K * K * K;
@@ -120,8 +122,11 @@ post(N) :- got(N);`,
 		waits(N) :- sent(N, K), K < 20;
 		transient waits;`,
 	"dead.ded": `// molly: nodes=a
+		// lint:file-ignore unread its rule never fires
+		// lint:file-ignore silent-node there is one node
 		on("a")@1..; lit(N)@next :- on(N); dark(N)@next :- lit(N), notin on(N); never(N) :- lit(N), notin on(N);`,
 	"capped.ded": `// expect: settle=yes cap=t=3 → proved recovery=0
+		// lint:file-ignore vacuous the cap excludes pre
 		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, Late);
 		const Late = 9;`,
 	// Safety has a proof, but the recovery time depends on a counter that grows forever.

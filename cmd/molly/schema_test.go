@@ -210,7 +210,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	late.Changes = wire.NewVerdictChanges([]expect.Change{
 		{Kind: expect.FewerFaults, Pos: datalog.Position{File: "late.ded", Line: 1, Column: 1}, Before: &known, After: &known}, {Kind: expect.Gone, Before: &known},
 	})
-	// TestedExpectation shares the schema 2 keys that only protocols prints.
+	// TestedExpectation shares the keys that only protocols prints.
 	late.Files[0].Expectations[0].Expectation = wire.NewExpectations([]expect.Expectation{
 		{Spec: failure.Spec{EOT: 1}, Nodes: []string{"a"}, Verdict: expect.Certified},
 	})[0]
@@ -269,6 +269,7 @@ func TestOutputFitsSchema(t *testing.T) {
 			Ineffective: 1, ServiceMessages: 1,
 			Inconclusive: []nodejson.LiveInconclusive{{File: "inconclusive-1.live"}}},
 		Store:    "store",
+		Accepted: map[string]int{"stale-read": 1},
 		Failures: []nodejson.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Witnesses: []string{}, Effects: []string{""}, Messages: []string{""}, Unconfirmed: true, Rates: []nodejson.LiveRate{{}}}},
 	})
 	for name, def := range j.defs {
