@@ -20,9 +20,9 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/decide"
-	"molly/internal/front/bysize"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/internal/front/grid"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/legacy"
@@ -99,8 +99,8 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	}
 	t.Show(program.Warnings)
 	switch {
-	case stored.sizes != nil:
-		err = t.checkSizes(ctx, k, program, stored.sizes)
+	case stored.table != nil:
+		err = t.checkTable(ctx, k, program, stored.table)
 	case stored.proof != nil:
 		err = t.checkUnbounded(ctx, k, program, stored.proof)
 	default:
@@ -116,7 +116,7 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 type storedCertificate struct {
 	bounded *certify.Certificate
 	proof   *prove.Certificate
-	sizes   *bysize.Certificates
+	table   *grid.Certificates
 }
 
 func readStored(name string) (s storedCertificate, err error) {
@@ -128,8 +128,8 @@ func readStored(name string) (s storedCertificate, err error) {
 	switch {
 	case other != nil:
 		return s, other
-	case bysize.IsCertificate(file):
-		s.sizes, other = bysize.ParseCertificate(file)
+	case grid.IsCertificate(file):
+		s.table, other = grid.ParseCertificate(file)
 	default:
 		s.proof, other = prove.ParseCertificate(file)
 	}
@@ -145,8 +145,8 @@ func readStored(name string) (s storedCertificate, err error) {
 // isOld reports whether an earlier release wrote the file.
 func (s storedCertificate) isOld() bool {
 	switch {
-	case s.sizes != nil:
-		return !slices.ContainsFunc(s.sizes.Proofs, func(c *prove.Certificate) bool { return c.OldVersion == 0 })
+	case s.table != nil:
+		return !slices.ContainsFunc(s.table.Proofs, func(c *prove.Certificate) bool { return c.OldVersion == 0 })
 	case s.proof != nil:
 		return s.proof.OldVersion > 0
 	}

@@ -64,7 +64,7 @@ func (t *tool) load(s sources, files []string) (*molly.Program, error) {
 	program, err := t.read(s, files)
 	if wrong, ok := errors.AsType[*molly.LoadError](err); ok {
 		t.Show(wrong.Diagnostics)
-		return nil, cli.Exit(exitUsage, numeral.Count(len(wrong.Diagnostics.Errors()), "error"))
+		return nil, cli.Exit(exitUsage, numeral.Count(len(wrong.Diagnostics.Errors()), "error")+rangeHint(s, wrong.Diagnostics))
 	}
 	if wrong, ok := errors.AsType[*molly.DefinitionError](err); ok {
 		if flag, _ := dedalus.DefinitionFlag(wrong.Text); flag != "-D" {

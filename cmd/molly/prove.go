@@ -13,6 +13,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
+	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/proving"
 	"molly/internal/front/render/searches"
@@ -112,7 +113,7 @@ type proveFlags struct {
 	strict, showProof bool
 	verbose           bool
 	certificate       certificate
-	sizes             sizesFlag
+	table             tableFlags
 }
 
 func (t *tool) proveCommand() *cobra.Command {
@@ -120,10 +121,10 @@ func (t *tool) proveCommand() *cobra.Command {
 	f.searches = true
 	c := specCommand("prove FILE…", "Prove the invariant for runs of any length", &f, t.prove)
 	f.register(c)
-	f.sources.registerJSON(c)
+	t.RegisterFormats(c, &f.sources.json, cli.Text, cli.JSON, cli.LaTeX)
 	t.RegisterWerror(c)
 	f.unbounded.register(c)
-	f.sizes.register(c)
+	f.table.register(c)
 	f.certificate.register(c)
 	flags := c.Flags()
 	flags.BoolVar(&f.strict, "strict", false, "treat an unfinished check for a doubt as inconclusive")
@@ -134,8 +135,11 @@ func (t *tool) proveCommand() *cobra.Command {
 }
 
 func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
-	if f.sizes.Counts != nil {
-		return t.proveSizes(c, f, files)
+	table, err := f.table.request(t, c, f.sources, files)
+	if err != nil {
+		return err
+	} else if table != nil {
+		return t.proveTable(c, f, table)
 	}
 	start := time.Now()
 	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)

@@ -28,6 +28,15 @@ type session struct {
 	explanation      text.Explained
 }
 
+// Subject is [molly.Question.Subject], and lets a result suggest a table.
+func (e *session) Subject() text.Subject {
+	s := e.Question.Subject()
+	if e.suggestsRanges {
+		s.Variable = e.Source().Program
+	}
+	return s
+}
+
 // summarized is [molly.Question.Summarized], but finds the cause only once for a page and the text beside it.
 func (e *session) summarized(ctx context.Context, v *verify.Verdict) (text.Explained, error) {
 	if e.explainedVerdict == v {

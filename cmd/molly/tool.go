@@ -32,6 +32,8 @@ type tool struct {
 	style text.Style       // of standard output
 	args  []string         // the command line
 	trace *worktrace.Trace // of the searches; nil unless the command reports them
+	// suggestsRanges means that the command would accept ranges, but has none.
+	suggestsRanges bool
 	// refutation is the status of a search that has a counterexample, which the progress display shows.
 	refutation atomic.Pointer[string]
 }

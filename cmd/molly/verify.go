@@ -37,7 +37,7 @@ type verifyFlags struct {
 	page        pageFlag
 	path        traceFlags
 	against     againstFlag
-	sizes       sizesFlag
+	table       tableFlags
 
 	// These are for watch.
 	preview func(context.Context, *molly.Program, molly.Options) // precedes the search; may be nil
@@ -50,7 +50,8 @@ func (t *tool) verifyCommand() *cobra.Command {
 	var f verifyFlags
 	c := specCommand("verify FILE…", "Find a counterexample, or certify that none exists", &f, t.verify)
 	f.registerSearch(c)
-	t.RegisterOutput(c, &f.sources.json)
+	t.RegisterFormats(c, &f.sources.json, cli.Text, cli.JSON, cli.SARIF, cli.GitHub, cli.LaTeX)
+	t.RegisterWerror(c)
 	o := &f.options
 	f.registerStrategy(c,
 		"with --all, group counterexamples that differ only by renaming symmetric nodes")
@@ -68,7 +69,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&f.verbose, "verbose", false,
 		"print every step of the cause, or the witnesses and the size of a pass; and the work of each search")
 	f.registerReach(c)
-	f.sizes.register(c)
+	f.table.register(c)
 	f.against.register(c)
 	f.certificate.register(c)
 	f.picture.Register(c, "the counterexample")
@@ -86,8 +87,11 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		return err
 	}
 	t.Output.Fold = !f.verbose && c.Flags().Lookup("verbose") != nil // watch lacks the flag
-	if f.sizes.Counts != nil {
-		return t.verifySizes(c, f, files)
+	table, err := f.table.request(t, c, f.sources, files)
+	if err != nil {
+		return err
+	} else if table != nil {
+		return t.verifyTable(c, f, table)
 	}
 	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recovery}
 	f.choose = func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
@@ -162,7 +166,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 // showsWitnesses reports whether the output of a proof has the runs that reach its claims, or depends on them.
 func (f *verifyFlags) showsWitnesses(p *molly.Program, format cli.Format) bool {
 	writesFiles := f.page.dir != "" || f.certificate.file != ""
-	return format != cli.Text || f.verbose || writesFiles || p.Datalog().OnlyClaims()
+	return (format != cli.Text && format != cli.LaTeX) || f.verbose || writesFiles || p.Datalog().OnlyClaims()
 }
 
 // checkCombinations rejects invalid and conflicting flags before the program is loaded.

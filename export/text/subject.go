@@ -29,6 +29,8 @@ type Subject struct {
 	Doubts   verify.Doubts // at least those of the source alone
 	// Unfinished means that EOT was chosen for a run that could not be followed to its end.
 	Unfinished bool
+	// Variable is the source of Program if the command accepts ranges for its constants, and otherwise nil.
+	Variable *dedalus.Program
 }
 
 // Name names the program in a sentence.

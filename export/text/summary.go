@@ -19,7 +19,7 @@ func (s Subject) summarized() summary.Subject {
 	isRole := func(definition string) bool { return strings.HasPrefix(definition, dedalus.RolePrefix) }
 	return summary.Subject{
 		Name: s.Name(), Program: s.Program, Outcomes: s.Outcomes, Prove: s.ClaimCommand,
-		HasSizes: slices.ContainsFunc(s.Define, isRole),
+		HasSizes: slices.ContainsFunc(s.Define, isRole), Variable: s.Variable,
 		Run: func(spec failure.Spec, faults failure.Scenario) string {
 			under := s
 			under.Spec = spec

@@ -19,9 +19,9 @@ type document struct {
 
 // documents lists the output types of every command.
 var documents = []document{
-	{"verify", []any{Verify{}, Listed{}, Sizes{}}},
-	{"prove", []any{Prove{}, Sizes{}}},
-	{"check-certificate", []any{CheckCertificate{}, CheckSizes{}}},
+	{"verify", []any{Verify{}, Listed{}, Sizes{}, Table{}}},
+	{"prove", []any{Prove{}, Sizes{}, Table{}}},
+	{"check-certificate", []any{CheckCertificate{}, CheckSizes{}, CheckTable{}}},
 	{"run", []any{Run{}}},
 	{"check", []any{Check{}}},
 	{"lint", []any{Lint{}}},

@@ -1,6 +1,6 @@
 package wire
 
-// Sizes is the output of verify or prove with --sizes.
+// Sizes is the output of verify or prove with --sizes, if no other setting varies.
 type Sizes struct {
 	Schema int `json:"schema"`
 	// proved or certified if every size is at least that, counterexample if one has that, and otherwise inconclusive

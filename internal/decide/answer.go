@@ -100,7 +100,7 @@ type Options struct {
 	NoDeepening bool
 	// EffortIfLarge, if set, replaces these options by [OnlyRuns] with that effort if the spec is large.
 	EffortIfLarge int
-	// Smaller, if set, is a proof of the same spec in which one role has fewer nodes.
+	// Smaller, if set, is a proof of the same spec in which one role has fewer nodes, or a constant or bound differs.
 	Smaller *prove.Result
 
 	plan plan // replaces the default; see [Options.searches]

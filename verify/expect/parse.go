@@ -85,7 +85,7 @@ func Parse(ctx context.Context, comments []dedalus.Comment, p *dedalus.Program) 
 			continue
 		}
 		l := &line{comment: c, start: len(c.Text) - len(rest)}
-		read := l.readSizes(ctx, p)
+		read := l.readRanges(ctx, p)
 		found = append(found, l.found...)
 		if len(l.found) == 0 {
 			list = append(list, read...)

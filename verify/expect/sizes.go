@@ -12,10 +12,9 @@ import (
 	"molly/verify/prove"
 )
 
-// readSizes parses a line. With sizes=ROLE=3,5 it has one expectation for each size, as if it listed those nodes.
-func (l *line) readSizes(ctx context.Context, p *dedalus.Program) (list []Expectation) {
+// readSizes parses the words of a line. With sizes=ROLE=3,5 it has one expectation for each size, as if it listed those nodes.
+func (l *line) readSizes(ctx context.Context, p *dedalus.Program, words []word) (list []Expectation) {
 	const key = "sizes="
-	words := l.words()
 	i := slices.IndexFunc(words, func(w word) bool { return strings.HasPrefix(w.text, key) })
 	arrow := slices.IndexFunc(words, func(w word) bool { return isArrow(w.text) })
 	if i < 0 || i > arrow {

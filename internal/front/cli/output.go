@@ -23,7 +23,10 @@ const (
 	JSON
 	SARIF
 	GitHub
+	LaTeX // only of a table
 )
+
+var formatNames = []string{Text: "text", JSON: "json", SARIF: "sarif", GitHub: "github", LaTeX: "latex"}
 
 // Output holds the output options and state of check, lint, verify and test.
 type Output struct {
@@ -49,9 +52,24 @@ func (t *Tool) RegisterWerror(c *cobra.Command) {
 
 // RegisterFormat adds --format and --json.
 func (t *Tool) RegisterFormat(c *cobra.Command, json *bool) {
+	t.RegisterFormats(c, json, Text, JSON, SARIF, GitHub)
+}
+
+// RegisterFormats is [Tool.RegisterFormat] for other formats. The first is the default.
+func (t *Tool) RegisterFormats(c *cobra.Command, json *bool, formats ...Format) {
 	RegisterJSON(c, json)
-	flagvalue.Among(c, &t.Output.Format, "format", "output format; github adds annotations for GitHub Actions (docs/ci.md)",
-		[]string{"text", "json", "sarif", "github"}, Text, JSON, SARIF, GitHub)
+	usage := "output format"
+	var names []string
+	for _, format := range formats {
+		names = append(names, formatNames[format])
+		switch format {
+		case GitHub:
+			usage += "; github adds annotations for GitHub Actions (docs/ci.md)"
+		case LaTeX:
+			usage += "; latex is for the table of a range"
+		}
+	}
+	flagvalue.Among(c, &t.Output.Format, "format", usage, names, formats...)
 	c.PreRunE = func(c *cobra.Command, args []string) error {
 		if len(args) > 0 {
 			t.Concerning(args[0])

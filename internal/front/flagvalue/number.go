@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"molly/failure"
+	"molly/internal/base/intlist"
 )
 
 // Number is an optional integer. If it is set twice, under any alias, the values must be equal.
@@ -18,7 +19,9 @@ type Number struct {
 // Set implements pflag.Value.
 func (n *Number) Set(text string) error {
 	v, err := strconv.Atoi(text)
-	if err != nil {
+	if err != nil && intlist.Is(text) {
+		return errors.New("expected an integer; only verify and prove accept a range, in -D, --delay and --skew")
+	} else if err != nil {
 		return errors.New("expected an integer")
 	}
 	if n.Given && n.Value != v {

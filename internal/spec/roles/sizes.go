@@ -10,6 +10,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/base/intlist"
 	"molly/internal/base/numeral"
 )
 
@@ -28,27 +29,14 @@ func ParseSizes(text string) (s Sizes, _ error) {
 	if !assigns || role == "" {
 		return s, errors.New("write ROLE=SIZES, such as server=3,5,7 or server=3..7")
 	}
-	for item := range strings.SplitSeq(list, ",") {
-		from, to, isRange := strings.Cut(item, "..")
-		if !isRange {
-			to = from
-		}
-		first, badFirst := strconv.Atoi(strings.TrimSpace(from))
-		last, badLast := strconv.Atoi(strings.TrimSpace(to))
-		switch {
-		case badFirst != nil || badLast != nil:
-			return s, fmt.Errorf("%q is neither a number of nodes nor a range such as 3..7", item)
-		case first > last:
-			return s, fmt.Errorf("the range %s is empty: write the smaller size first", item)
-		case first < 1 || last > MaxSize:
-			return s, fmt.Errorf("a role can have from 1 to %d nodes, but the list has %s", MaxSize, item)
-		}
-		for n := first; n <= last; n++ {
-			s.Counts = append(s.Counts, n)
-		}
+	counts, err := intlist.Parse(list, "a number of nodes")
+	if err != nil {
+		return s, err
 	}
-	slices.Sort(s.Counts)
-	return Sizes{role, slices.Compact(s.Counts)}, nil
+	if counts[0] < 1 || counts[len(counts)-1] > MaxSize {
+		return s, fmt.Errorf("a role can have from 1 to %d nodes, but the list is %s", MaxSize, list)
+	}
+	return Sizes{role, counts}, nil
 }
 
 // Describe writes the sizes as in "3, 5 and 7 nodes in the role server".

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/decide"
 	"molly/internal/spec/claim"
@@ -39,6 +40,8 @@ type Subject struct {
 	Program  *datalog.Program
 	Outcomes verify.Outcomes
 	HasSizes bool // the user has chosen the nodes of some role
+	// Variable is the source of Program if the command accepts ranges for its constants, and otherwise nil.
+	Variable *dedalus.Program
 
 	// Run returns the command for one run, and Prove the one that establishes a claim. Each may be nil, or return "".
 	Run   func(failure.Spec, failure.Scenario) string
@@ -112,6 +115,7 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 	}
 	s.stateDoubts(v.Grounds())
 	s.qualifyPass()
+	s.suggestRanges(v.Spec, v.Doubts != nil)
 	return s
 }
 
@@ -129,6 +133,7 @@ func OfProof(subject Subject, r *prove.Result) *Summary {
 	s.beyondModel(r.Options.Spec, r.Fragile)
 	s.stateDoubts(r.Grounds())
 	s.qualifyPass()
+	s.suggestRanges(r.Options.Spec, r.Doubts != nil)
 	return s
 }
 

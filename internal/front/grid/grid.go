@@ -1,0 +1,222 @@
+// Package grid checks a spec for several values of one or two settings: constants, the delay, the skew, or the size
+// of a role. The caller supplies the search for one cell, which is that of verify or prove. This package orders the
+// cells, and combines their results.
+//
+// No verdict is inferred from another. Constants are not monotonic, and a pass under more faults can be vacuous under
+// fewer. Neighbours only supply guesses: a counterexample, which is replayed, and lemmas, which are proved again.
+package grid
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"molly"
+	"molly/dedalus"
+	"molly/internal/front/render/summary"
+	"molly/internal/spec/claim"
+	"molly/internal/spec/idle"
+	"molly/internal/spec/roles"
+	"molly/verify/prove"
+)
+
+// Verdict is the result for one cell, or for all.
+type Verdict string
+
+// The verdicts, from the strongest pass on.
+const (
+	Proved         Verdict = "proved"
+	Certified      Verdict = "certified"
+	Inconclusive   Verdict = "inconclusive"
+	Unchecked      Verdict = "not checked" // only of one cell
+	Counterexample Verdict = "counterexample"
+)
+
+func (v Verdict) passes() bool { return v == Proved || v == Certified }
+
+// Problem is the spec at one point.
+type Problem struct {
+	Point   Point
+	Program *molly.Program
+	Options molly.Options
+
+	instance roles.Instance // only if a size varies
+}
+
+// Result is the outcome of the search for one cell.
+type Result struct {
+	Verdict Verdict
+	Claim   *claim.Claim  // of a pass, or nil
+	Scope   []summary.Row // of a pass
+	Proof   *prove.Result // nil unless the verdict is Proved
+	Failure *Failure      // of a counterexample
+	Reason  string        // why the verdict is Inconclusive
+	// Weak marks an inconclusive cell that would pass alone, although an invariant is vacuous or only claims were
+	// checked. One verdict for all cells would hide that.
+	Weak bool
+}
+
+// Search checks one cell. nearest is the proof of a neighbour that has no more nodes, or nil.
+type Search func(ctx context.Context, p Problem, nearest *prove.Result) (Result, error)
+
+// Cell is a problem with its result.
+type Cell struct {
+	Problem
+	Result
+	Remark string // that the added nodes take no part, or that a constant quorum is too small; or ""
+	// Overruled means that the result of the search is void, and must not be shown.
+	Overruled bool
+	// Origin is the cell whose counterexample also refutes this one, or nil.
+	Origin Point
+}
+
+// Table has a cell for each combination of values.
+type Table struct {
+	Name  string // of the spec
+	Axes  Axes
+	Cells []Cell // row by row
+	// NoReplay keeps counterexamples from other cells. Under a cap, a violating run does not exclude a proof.
+	NoReplay bool
+
+	role dedalus.Role // whose size varies, with the nodes that the spec has
+}
+
+// PointError reports values that the spec cannot have.
+type PointError struct {
+	Values string
+	Err    error
+}
+
+func (e *PointError) Error() string { return fmt.Sprintf("with %s: %v", e.Values, e.Err) }
+func (e *PointError) Unwrap() error { return e.Err }
+
+// New returns a table whose cells are unchecked. The axes must pass [Axes.Check]. The error can be a *PointError.
+func New(ctx context.Context, p *molly.Program, o molly.Options, axes Axes) (*Table, error) {
+	t := &Table{Name: p.Name(), Axes: slices.Clone(axes)}
+	// A page has room for more rows than columns.
+	slices.SortStableFunc(t.Axes, func(a, b Axis) int { return cmp.Compare(len(b.Values), len(a.Values)) })
+	if i := t.Axes.index(Size); i >= 0 {
+		role, err := roles.Named(p.Program, t.Axes[i].Name)
+		if err != nil {
+			return nil, fmt.Errorf("--sizes: %w", err)
+		}
+		t.role = role
+	}
+	for _, at := range t.Axes.points() {
+		problem, err := t.problemAt(ctx, p, o, at)
+		if err != nil {
+			return nil, &PointError{t.Axes.Describe(at), err}
+		}
+		t.Cells = append(t.Cells, Cell{Problem: problem, Result: Result{Verdict: Unchecked}})
+	}
+	return t, nil
+}
+
+// Check decides the cells in order, until the context ends. If only a size varies, it stops at a counterexample. It
+// calls finished after each cell. again is the search for a variant of the spec, whose result is only mentioned.
+func (t *Table) Check(ctx context.Context, search, again Search, finished func(cell int) error) error {
+	for i := 0; i < len(t.Cells) && ctx.Err() == nil; i++ {
+		if err := t.decide(ctx, i, search); err != nil {
+			return err
+		}
+		if err := finished(i); err != nil {
+			return err
+		}
+		if cell := &t.Cells[i]; cell.Verdict == Counterexample && t.Axes.OnlySizes() {
+			cell.Remark = t.constantQuorum(ctx, cell.Problem, again)
+			return nil
+		}
+	}
+	// A later cell can have found the run that an earlier search has missed.
+	for i := range t.Cells {
+		if t.Cells[i].Verdict == Inconclusive {
+			_ = t.replayOthers(ctx, i) // the cell is no pass anyway
+		}
+	}
+	return nil
+}
+
+func (t *Table) decide(ctx context.Context, i int, search Search) error {
+	cell := &t.Cells[i]
+	undecidedRun := t.replayOthers(ctx, i)
+	if cell.Verdict == Counterexample || ctx.Err() != nil {
+		return nil
+	}
+	result, err := search(ctx, cell.Problem, t.nearestProof(i))
+	if err != nil {
+		return err
+	}
+	cell.Result = result
+	switch {
+	case result.Weak:
+		cell.Remark = "no violation, but an invariant is vacuous or there is none"
+	case result.Verdict == Certified && undecidedRun != nil:
+		cell.overrule("in the counterexample of another cell, " + undecidedRun.Error())
+	case result.Verdict.passes() && t.Axes.index(Size) >= 0:
+		if why := idle.Nodes(ctx, t.role, cell.instance, cell.Options.MaxFacts); why != "" {
+			cell.overrule(why)
+		}
+	}
+	return nil
+}
+
+// overrule withdraws the pass of a search.
+func (c *Cell) overrule(why string) {
+	c.Result, c.Remark, c.Overruled = Result{Verdict: Inconclusive}, why, true
+}
+
+// distance counts the steps between two cells.
+func (t *Table) distance(i, k int) (steps int) {
+	for axis, a := range t.Axes {
+		from, to := slices.Index(a.Values, t.Cells[i].Point[axis]), slices.Index(a.Values, t.Cells[k].Point[axis])
+		steps += max(from-to, to-from)
+	}
+	return steps
+}
+
+// byDistance returns the cells with some verdict, the nearest to cell i first.
+func (t *Table) byDistance(i int, verdict Verdict) (cells []int) {
+	for k := range t.Cells {
+		if t.Cells[k].Verdict == verdict {
+			cells = append(cells, k)
+		}
+	}
+	slices.SortStableFunc(cells, func(a, b int) int { return cmp.Compare(t.distance(i, a), t.distance(i, b)) })
+	return cells
+}
+
+func (t *Table) nearestProof(i int) *prove.Result {
+	for _, k := range t.byDistance(i, Proved) {
+		if len(t.Cells[k].instance.Nodes) <= len(t.Cells[i].instance.Nodes) {
+			return t.Cells[k].Proof
+		}
+	}
+	return nil
+}
+
+// Verdict is the weakest one of the cells. An unchecked cell makes it inconclusive.
+func (t *Table) Verdict() Verdict {
+	if verdict := t.Cells[t.Weakest()].Verdict; verdict != Unchecked {
+		return verdict
+	}
+	return Inconclusive
+}
+
+// Weakest returns the index of the cell that decides the verdict. That is the first counterexample beside a pass,
+// if there is one. If all cells are proved, it is the last.
+func (t *Table) Weakest() int {
+	for i, cell := range t.Cells {
+		for k, other := range t.Cells {
+			if cell.Verdict == Counterexample && other.Verdict.passes() && t.distance(i, k) == 1 {
+				return i
+			}
+		}
+	}
+	for _, verdict := range []Verdict{Counterexample, Inconclusive, Unchecked, Certified} {
+		if i := slices.IndexFunc(t.Cells, func(c Cell) bool { return c.Verdict == verdict }); i >= 0 {
+			return i
+		}
+	}
+	return len(t.Cells) - 1
+}
