@@ -60,6 +60,8 @@ func TestTablesInArticle(t *testing.T) {
 		"sweep delivery/retry --max-eot 6 --delay 1 --shift bcast@1..2",
 		"sweep --each " + broadcasts + " commit/3pc --max-eot 8 --delay 1",
 		"sweep delivery/simple --grid --crashes 0..2",
+		"verify delivery/ack --delay 0..2",
+		"verify delivery/simple --delay 0..5 --skew 0..5",
 		"sweep delivery/simple --grid --crashes 0 --max-eot 42",
 	} {
 		var out, problems bytes.Buffer

@@ -245,6 +245,10 @@ check-certificate lemmas.cert lemmas.ded --json
 prove idle.ded --sizes server=2,3 --certificate sizes.cert --json
 check-certificate sizes.cert idle.ded --json
 verify idle.ded --sizes server=2 --json
+prove idle.ded --sizes server=2,3 --delay 0..1 --certificate table.cert --json
+check-certificate table.cert idle.ded --json
+verify delivery/simple --delay 0..1 --json
+verify open.ded --delay 0..1 --eot 1 --eff 0 --json
 verify two-flaws.ded --json
 verify eventual.ded --json
 prove eventual.ded --settle --certificate eventual.cert --json

@@ -5,6 +5,8 @@ import (
 	"context"
 	"io"
 	"os"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -57,4 +59,36 @@ func runUnder(ctx context.Context, args []string, stdin io.Reader, stdout, stder
 	t.args = args
 	execute := func(context.Context) int { return t.Execute(t.rootCommand(), t.args, classify) }
 	return t.Supervise(ctx, execute, t.Abandon)
+}
+
+func TestLawTables(t *testing.T) {
+	tier.Slow(t, "several searches per program")
+	theorem.TestTables(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(6, 600)))
+}
+
+// The law must reject each of these edits of a table.
+func TestLawTablesCanFail(t *testing.T) {
+	tier.Slow(t, "several searches per program")
+	for want, edit := range map[string]*strings.Replacer{
+		"is proved, but":           strings.NewReplacer(`"verdict":"counterexample","command"`, `"verdict":"proved","command"`),
+		"but not that of":          strings.NewReplacer(`,b --skew 0"`, `,b --skew 1"`),
+		"does not fail":            strings.NewReplacer("-D K=0 --eot", "-D K=7 --eot"),
+		"but its JSON has":         strings.NewReplacer("counterexample\n", "proved\n"),
+		"a pass omits a condition": strings.NewReplacer("Not covered", "Also"),
+	} {
+		broken := func(in theorem.Invocation) (int, bool) {
+			if !slices.Contains(in.Args, "K=0..2") {
+				return runWithin(in)
+			}
+			var out strings.Builder
+			shown := in.Stdout
+			in.Stdout = &out
+			code, timedOut := runWithin(in)
+			_, _ = edit.WriteString(shown, out.String()) // a buffer cannot fail
+			return code, timedOut
+		}
+		if failures := strings.Join(theorem.TableFailures(t, broken, 0), "\n"); !strings.Contains(failures, want) {
+			t.Errorf("no failure has %q:\n%s", want, failures)
+		}
+	}
 }

@@ -15,6 +15,8 @@
 // (conditions.go, report.go). The command of each claim must establish it again (confirm.go). These checks
 // use none of the code that words a result.
 //
+// The tables of ranges have their own programs, and each cell must also equal a single command (table.go).
+//
 // The programs come from every generator that a law has (programs.go). Others fail just beyond a limit,
 // which shows a condition that the JSON lacks too (boundaries.go). The test is in cmd/molly, because it
 // runs the command line in process.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/internal/front/render/summary"
 )
@@ -15,29 +16,24 @@ type notes struct {
 	marks []string // for each cell, the number of its note, or ""
 }
 
-// A condition is a statement with its topic.
-type condition struct {
-	topic summary.Topic
-	text  string
-}
-
-const resultRow summary.Topic = "Pass"
+const claimRow summary.Topic = "Claim"
 
 // conditions returns those of a pass. With two axes, a cell has no room for its claim, which then comes first.
-func (t *Table) conditions(c Cell) (list []condition) {
-	if len(t.Axes) > 1 {
-		list = append(list, condition{resultRow, c.Claim.Short()})
+func (t *Table) conditions(c Cell) []summary.Row {
+	if len(t.Axes) == 1 {
+		return c.Scope
 	}
-	for _, row := range c.Scope {
-		for _, statement := range row.Statements {
-			list = append(list, condition{row.Topic, statement.Text})
-		}
-	}
-	return list
+	return append([]summary.Row{{Topic: claimRow, Statements: []summary.Statement{{Text: c.Claim.Short()}}}}, c.Scope...)
 }
 
-// sharedConditions returns those that every pass has.
-func (t *Table) sharedConditions() (shared []condition) {
+func hasRow(rows []summary.Row, row summary.Row) bool {
+	return slices.ContainsFunc(rows, func(other summary.Row) bool {
+		return other.Topic == row.Topic && slices.Equal(other.Statements, row.Statements)
+	})
+}
+
+// sharedConditions returns the rows that every pass has.
+func (t *Table) sharedConditions() (shared []summary.Row) {
 	isFirst := true
 	for _, c := range t.Cells {
 		if !c.Verdict.passes() {
@@ -45,22 +41,15 @@ func (t *Table) sharedConditions() (shared []condition) {
 		}
 		own := t.conditions(c)
 		if isFirst {
-			shared, isFirst = own, false
+			shared, isFirst = slices.Clone(own), false
 		}
-		shared = slices.DeleteFunc(slices.Clone(shared), func(x condition) bool { return !slices.Contains(own, x) })
+		shared = slices.DeleteFunc(shared, func(row summary.Row) bool { return !hasRow(own, row) })
 	}
 	return shared
 }
 
 func (t *Table) notes() notes {
-	n, shared := notes{marks: make([]string, len(t.Cells))}, t.sharedConditions()
-	for _, x := range shared {
-		if len(n.rows) == 0 || n.rows[len(n.rows)-1].Topic != x.topic {
-			n.rows = append(n.rows, summary.Row{Topic: x.topic})
-		}
-		last := &n.rows[len(n.rows)-1]
-		last.Statements = append(last.Statements, summary.Statement{Text: x.text})
-	}
+	shared, marks := t.sharedConditions(), make([]string, len(t.Cells))
 	var numbered []summary.Row
 	for i, c := range t.Cells {
 		own := t.ownStatements(c, shared)
@@ -72,26 +61,34 @@ func (t *Table) notes() notes {
 			k = len(numbered)
 			numbered = append(numbered, summary.Row{Topic: summary.Topic(fmt.Sprintf("[%d]", k+1)), Statements: own})
 		}
-		n.marks[i] = string(numbered[k].Topic)
+		marks[i] = string(numbered[k].Topic)
 	}
-	n.rows = append(n.rows, numbered...)
-	return n
+	return notes{append(shared, numbered...), marks}
 }
 
 // ownStatements returns the conditions of a pass that are not shared, or the reason why a cell has no verdict.
-func (t *Table) ownStatements(c Cell, shared []condition) (list []summary.Statement) {
+func (t *Table) ownStatements(c Cell, shared []summary.Row) (list []summary.Statement) {
 	if remark := c.explanation(); remark != "" {
 		return []summary.Statement{{Text: remark}}
 	}
 	if !c.Verdict.passes() {
 		return nil
 	}
-	for _, x := range t.conditions(c) {
-		if !slices.Contains(shared, x) {
-			list = append(list, summary.Statement{Text: string(x.topic) + ": " + x.text})
+	for _, row := range t.conditions(c) {
+		if !hasRow(shared, row) {
+			list = append(list, summary.Statement{Text: string(row.Topic) + ": " + joined(row, "; ")})
 		}
 	}
 	return list
+}
+
+// joined returns the statements of a row as one phrase.
+func joined(row summary.Row, separator string) string {
+	var texts []string
+	for _, statement := range row.Statements {
+		texts = append(texts, strings.TrimSuffix(statement.Text, "."))
+	}
+	return strings.Join(texts, separator)
 }
 
 func (c Cell) explanation() string { return cmp.Or(c.Remark, c.Reason) }

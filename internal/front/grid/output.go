@@ -11,7 +11,6 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/latex"
 	"molly/internal/decide"
-	"molly/internal/front/render/summary"
 )
 
 // matrix returns the header and the rows. marks has a suffix for each cell.
@@ -104,23 +103,15 @@ func (t *Table) WriteLaTeX(w io.Writer, title string) error {
 		paragraphs[0] += " The size is the number of nodes in the role " + t.Axes[i].Name + "."
 	}
 	for _, row := range notes.rows {
-		paragraphs = append(paragraphs, paragraph(row, slices.Contains(notes.marks, string(row.Topic))))
+		if slices.Contains(notes.marks, string(row.Topic)) { // its statements have their own topics
+			paragraphs = append(paragraphs, fmt.Sprintf("%s %s.", row.Topic, joined(row, ". ")))
+		} else {
+			paragraphs = append(paragraphs, fmt.Sprintf("%s: %s.", row.Topic, joined(row, "; ")))
+		}
 	}
 	table := latex.Table{Rows: t.matrix(notes.marks)}
 	_, err := fmt.Fprintf(w, "%% %s: %s\n%s%s", t.Verdict(), strings.ReplaceAll(t.Sentence(), "\n", " "), table, latex.Notes(paragraphs))
 	return err
-}
-
-// paragraph joins the statements of a row. Those of a numbered note have their own topics.
-func paragraph(row summary.Row, isNumbered bool) string {
-	var texts []string
-	for _, statement := range row.Statements {
-		texts = append(texts, strings.TrimSuffix(statement.Text, "."))
-	}
-	if isNumbered {
-		return string(row.Topic) + " " + strings.Join(texts, ". ") + "."
-	}
-	return string(row.Topic) + ": " + strings.Join(texts, "; ") + "."
 }
 
 // Searched has the document of the search for one cell. At most one field is set.
