@@ -15,6 +15,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/internal/front/grid"
 	"molly/internal/front/proving"
 	"molly/internal/front/render/searches"
 	"molly/internal/front/terminal"
@@ -192,7 +193,7 @@ func (f *proveFlags) newAttempt(c *cobra.Command, e *session) (_ *proving.Attemp
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
 	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings, Strict: f.strict}
 	a.HidesWitnesses = !f.sources.json && !f.verbose && !e.Datalog().OnlyClaims()
-	a.OnlyAsWritten = f.sizes.Counts != nil || f.unbounded.hasDoubt
+	a.OnlyAsWritten = f.table.has(grid.Size) || f.unbounded.hasDoubt
 	return a, end
 }
 

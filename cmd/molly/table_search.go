@@ -134,7 +134,7 @@ func cellOfProof(e *session, proof text.Proof) grid.Result {
 	if proof.Verdict == prove.Counterexample {
 		return grid.Result{Verdict: grid.Counterexample, Failure: failureOfProof(e, proof)}
 	}
-	stated := text.SummaryOfProof(e.Subject(), proof.Result)
+	stated := text.SummaryOfProof(e.Subject(), proof)
 	switch {
 	case !proof.Grade().Passes():
 		return grid.Result{Verdict: grid.Inconclusive, Reason: stated.Sentence}

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"molly/internal/front/render/summary"
-	"molly/verify/prove"
 )
 
 // This file exports the parts of a result that a table of several results shares.
@@ -24,6 +23,6 @@ func Rows(style Style, rows []summary.Row) string {
 }
 
 // SummaryOfProof summarizes a result of prove that is no counterexample.
-func SummaryOfProof(s Subject, r *prove.Result) *summary.Summary {
-	return summary.OfProof(s.summarized(), r)
+func SummaryOfProof(s Subject, r Proof) *summary.Summary {
+	return summary.OfProof(s.summarized(), r.Result, r.Smaller)
 }

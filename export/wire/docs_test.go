@@ -61,7 +61,7 @@ func (d *derivation) sections() map[string]string {
 			users[name] = append(users[name], doc.command)
 			order[doc.command] = append(order[doc.command], name)
 			for _, next := range append(d.embedded(name), d.defs[name].references()...) {
-				if name != "Size" { // it has the whole documents of two commands, which keep their own sections
+				if name != "Size" && name != "TableCell" { // they have the whole documents of two commands, which keep their own sections
 					visit(next)
 				}
 			}

@@ -125,10 +125,10 @@ func (t *trial) table() {
 		t.fail("%s exits with code %d, but its cells call for %d", r.command, r.code, code)
 	}
 	if text, finished := t.repeat(r); finished {
-		t.readTable(text, readText(text.stdout), d, conditions)
+		t.readCells(text, readText(text.stdout), d, conditions)
 	}
 	if text, finished := t.repeat(r, "--format=latex"); finished {
-		t.readTable(text, readTypeset(text.stdout), d, conditions)
+		t.readCells(text, readTypeset(text.stdout), d, conditions)
 	}
 }
 
@@ -199,8 +199,8 @@ func (t *trial) runCell(table result, cell tableCell) {
 
 var cellVerdict = regexp.MustCompile(`\b(proved|certified|inconclusive|counterexample)\b`)
 
-// readTable compares the rows of a page with the cells of the JSON.
-func (t *trial) readTable(r result, p page, d tableDocument, conditions []condition) {
+// readCells compares the rows of a page with the cells of the JSON.
+func (t *trial) readCells(r result, p page, d tableDocument, conditions []condition) {
 	rows := map[int][]string{}
 	for _, cell := range d.Cells {
 		rows[cell.Values[0]] = append(rows[cell.Values[0]], cell.Verdict)
