@@ -113,10 +113,13 @@ func New(ctx context.Context, p *molly.Program, o molly.Options, axes Axes) (*Ta
 	return t, nil
 }
 
-// Check decides the cells in order, until the context ends. If only a size varies, it stops at a counterexample. It
+// Check decides the cells, until the context ends. If only a size varies, it stops at a counterexample. It
 // calls finished after each cell. again is the search for a variant of the spec, whose result is only mentioned.
 func (t *Table) Check(ctx context.Context, search, again Search, finished func(cell int) error) error {
-	for i := 0; i < len(t.Cells) && ctx.Err() == nil; i++ {
+	for _, i := range t.order() {
+		if ctx.Err() != nil {
+			break
+		}
 		if err := t.decide(ctx, i, search); err != nil {
 			return err
 		}
@@ -135,6 +138,33 @@ func (t *Table) Check(ctx context.Context, search, again Search, finished func(c
 		}
 	}
 	return nil
+}
+
+// order lists the cells so that a counterexample is likely to refute later ones: few faults before more, and long
+// durations before short ones, which usually leave less margin. Other values ascend, because large ones cost more.
+func (t *Table) order() []int {
+	descends := make([]bool, len(t.Axes))
+	for axis, a := range t.Axes {
+		descends[axis] = a.Kind == Constant && slices.ContainsFunc(t.Cells[0].Program.Constants(), func(k dedalus.Constant) bool {
+			return k.Name == a.Name && k.Use == dedalus.DurationUse
+		})
+	}
+	order := make([]int, len(t.Cells))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortFunc(order, func(i, k int) int {
+		for axis := range t.Axes {
+			c := cmp.Compare(t.Cells[i].Point[axis], t.Cells[k].Point[axis])
+			if c != 0 && descends[axis] {
+				return -c
+			} else if c != 0 {
+				return c
+			}
+		}
+		return 0
+	})
+	return order
 }
 
 func (t *Table) decide(ctx context.Context, i int, search Search) error {
