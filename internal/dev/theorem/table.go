@@ -56,7 +56,7 @@ grant("a", Sent)@async :- request(_, Sent);
 expiry(N, Sent + %[1]d)@next :- grant(N, Sent);
 holds(N) :- expiry(N, U), localtime(N, T), T <= U;
 never("unprotected") :- holds("a"), notin holds("b");
-%s`, 3+r.IntN(2), pick(r, 1, 2, 9), pick(r, "", "", `early(N) :- localtime(N, T), now(N, U), T > U;
+%[3]s`, 3+r.IntN(2), pick(r, 1, 2, 9), pick(r, "", "", `early(N) :- localtime(N, T), now(N, U), T > U;
 never("far ahead") :- early(N), localtime(N, T), now(N, U), T > U + 9;`))
 }
 
