@@ -12,6 +12,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/front/grid"
 	"molly/internal/front/proving"
+	"molly/internal/front/render/summary"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -75,7 +76,7 @@ func (r *report) cell() grid.Result {
 	}
 	stated := text.State(r.Subject(), r.result(), text.Explained{}).Summary
 	if r.verdict.Grade() != verify.GradePass {
-		return grid.Result{Verdict: grid.Inconclusive, Reason: stated.Sentence}
+		return grid.Result{Verdict: grid.Inconclusive, Reason: reasonOf(stated)}
 	}
 	result := grid.Result{Verdict: grid.Certified, Scope: stated.Covered(), Proof: r.Choice.WholeProof()}
 	result.Claim = decide.ClaimOfSearch(r.Choice, r.Datalog(), r.verdict, r.Outcomes)
@@ -137,12 +138,20 @@ func cellOfProof(e *session, proof text.Proof) grid.Result {
 	stated := text.SummaryOfProof(e.Subject(), proof)
 	switch {
 	case !proof.Grade().Passes():
-		return grid.Result{Verdict: grid.Inconclusive, Reason: stated.Sentence}
+		return grid.Result{Verdict: grid.Inconclusive, Reason: reasonOf(stated)}
 	case len(proof.Vacuous()) > 0:
 		return grid.Result{Verdict: grid.Inconclusive, Weak: true}
 	}
 	theorem := decide.Stated(e.Datalog(), proof.Result)
 	return grid.Result{Verdict: grid.Proved, Proof: proof.Result, Claim: theorem.Claim, Scope: stated.Covered()}
+}
+
+// reasonOf returns the first line of a result that is no pass, and its main obstacle.
+func reasonOf(s *summary.Summary) string {
+	if rows := s.Rows(summary.ObstacleRow); rows != nil {
+		return s.Sentence + "; " + rows[0].Statements[0].Text
+	}
+	return s.Sentence
 }
 
 // failureOfProof prefers the minimized run, unless that may only end too early.

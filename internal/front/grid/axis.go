@@ -105,6 +105,22 @@ func (axes Axes) Check() error {
 	return nil
 }
 
+// flags returns those that select one point.
+func (axes Axes) flags(at Point) string {
+	var words []string
+	for i, a := range axes {
+		switch a.Kind {
+		case Constant:
+			words = append(words, fmt.Sprintf("%s=%d", a.Flag(), at[i]))
+		case Size:
+			words = append(words, fmt.Sprintf("%s %s=%d", a.Flag(), a.Name, at[i]))
+		default:
+			words = append(words, fmt.Sprintf("%s %d", a.Flag(), at[i]))
+		}
+	}
+	return strings.Join(words, " ")
+}
+
 // points lists all combinations, row by row.
 func (axes Axes) points() []Point {
 	points := []Point{nil}

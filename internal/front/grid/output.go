@@ -79,18 +79,21 @@ func (t *Table) WriteText(w io.Writer, style text.Style) error {
 		notes := t.notes()
 		fmt.Fprintf(&b, "%s\n%s\n", text.Wrapped(headline), strings.Join(aligned(t.matrix(notes.marks)), "\n"))
 		b.WriteString(text.Rows(style, notes.rows))
-		t.writeCounterexample(&b)
+		t.writeNextStep(&b)
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
-func (t *Table) writeCounterexample(b *strings.Builder) {
+// writeNextStep leads to the details of the cell that decides the verdict.
+func (t *Table) writeNextStep(b *strings.Builder) {
 	cell := t.Cells[t.Weakest()]
 	if f := cell.Failure; f != nil {
 		property := decide.ViolatedProperty(f.Subject.Program, f.Violated)
 		fmt.Fprintf(b, "\nWith %s, this run violates %s:\n", t.Axes.Describe(cell.Point), property)
 		fmt.Fprintf(b, "  %s\n  %s\n", f.Command("run"), f.Command("explain"))
+	} else if cell.Verdict == Inconclusive {
+		fmt.Fprintf(b, "\nFor the whole result of a cell, give single values, as in %s\n", t.Axes.flags(cell.Point))
 	}
 }
 
