@@ -16,6 +16,7 @@
 // use none of the code that words a result.
 //
 // The tables of ranges have their own programs, and each cell must also equal a single command (table.go).
+// The commands that accept --proof must agree with their own search (stored.go).
 //
 // The programs come from every generator that a law has (programs.go). Others fail just beyond a limit,
 // which shows a condition that the JSON lacks too (boundaries.go). The test is in cmd/molly, because it

@@ -51,6 +51,11 @@ func TestParts(t *testing.T, molly Molly, firstSeed uint64, programs int) {
 	testFamily(t, molly, generator{"Parts", fromSource(randprog.Parts)}, firstSeed, programs)
 }
 
+// TestTimedParts is [Test] for programs whose headers or parts hold times.
+func TestTimedParts(t *testing.T, molly Molly, firstSeed uint64, programs int) {
+	testFamily(t, molly, generator{"TimedParts", timedPartsProgram}, firstSeed, programs)
+}
+
 func testFamily(t *testing.T, molly Molly, family generator, firstSeed uint64, programs int) {
 	total := testAll(t, molly, []generator{family}, firstSeed, programs)
 	if total[proofs] < programs/10 || total["decided"] < programs/2 {
@@ -59,6 +64,11 @@ func testFamily(t *testing.T, molly Molly, family generator, firstSeed uint64, p
 }
 
 func testAll(t *testing.T, molly Molly, generators []generator, firstSeed uint64, programs int) tally {
+	return testEach(t, molly, generators, firstSeed, programs, (*trial).runAll)
+}
+
+// testEach runs some steps on each program.
+func testEach(t *testing.T, molly Molly, generators []generator, firstSeed uint64, programs int, steps func(*trial)) tally {
 	var lock sync.Mutex
 	var workers sync.WaitGroup
 	seeds, total := make(chan uint64), tally{}
@@ -66,7 +76,7 @@ func testAll(t *testing.T, molly Molly, generators []generator, firstSeed uint64
 		dir := t.TempDir()
 		workers.Go(func() {
 			for seed := range seeds {
-				trial := try(t.Context(), molly, generators, dir, seed)
+				trial := try(t.Context(), molly, generators, dir, seed, steps)
 				lock.Lock()
 				total.add(trial)
 				lock.Unlock()
@@ -87,7 +97,7 @@ func testAll(t *testing.T, molly Molly, generators []generator, firstSeed uint64
 	return total
 }
 
-func try(ctx context.Context, molly Molly, generators []generator, parent string, seed uint64) *trial {
+func try(ctx context.Context, molly Molly, generators []generator, parent string, seed uint64, steps func(*trial)) *trial {
 	t := &trial{ctx: ctx, random: rand.New(rand.NewPCG(24, seed)), molly: molly, counts: map[string]int{}}
 	t.shares = rand.New(rand.NewPCG(25, seed))
 	var err error
@@ -101,12 +111,18 @@ func try(ctx context.Context, molly Molly, generators []generator, parent string
 		return t
 	}
 	defer os.RemoveAll(t.dir)
+	steps(t)
+	return t
+}
+
+func (t *trial) runAll() {
 	t.runCommands()
-	t.readFrontEnds()
-	t.confirmClaims()
+	if !t.onlyProve {
+		t.readFrontEnds()
+		t.confirmClaims()
+	}
 	t.judgeClaims()
 	t.checkProofsAgainstFindings()
-	return t
 }
 
 func (t *trial) String() string {

@@ -101,7 +101,7 @@ func (t *Table) writeNextStep(b *strings.Builder) {
 // constants that do not vary.
 func (t *Table) WriteLaTeX(w io.Writer, title string) error {
 	notes := t.notes()
-	paragraphs := []string{title + "."}
+	paragraphs := []string{"Spec: " + title + "."}
 	if i := t.Axes.index(Size); i >= 0 {
 		paragraphs[0] += " The size is the number of nodes in the role " + t.Axes[i].Name + "."
 	}

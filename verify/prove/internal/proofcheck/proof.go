@@ -44,6 +44,9 @@ type Invariant struct {
 	// Capacity is the most sendings that a FIFO link, or a queue for one message, holds on a reliable
 	// asynchronous network. It is 0 for other programs and networks.
 	Capacity int `json:"capacity,omitempty"`
+	// Open, if positive, means that the proof also excludes a client with more open operations, and so needs only
+	// that part of a monitor for linearizability. It applies to every kind of proof.
+	Open int `json:"open,omitempty"`
 	// Rounds is the number of rounds after EFF that the state counts.
 	Rounds int `json:"rounds"`
 	// State lists groups of variables that are always equal. All others are always false.
@@ -84,6 +87,9 @@ type Abstraction struct {
 	CountsCopies bool `json:"counts_copies,omitempty"`
 	// TiesParts means that the tuple of a sent part ends with the columns of its header that it does not share.
 	TiesParts bool `json:"ties_parts,omitempty"`
+	// IgnoresParts means that the system lacks the part declarations that change no run under the failure model.
+	// The proof then covers no other network.
+	IgnoresParts bool `json:"ignores_parts,omitempty"`
 	// Timing is empty, or one of these, each of which includes the previous ones:
 	//
 	//   - "clocks": the state has times relative to the current round, and localtime obeys the skew.
