@@ -20,7 +20,6 @@ import (
 	"molly/internal/legacy"
 	"molly/verify"
 	"molly/verify/certify"
-	"molly/verify/prove"
 )
 
 // proofFlag holds --proof, a certificate that replaces the search of draw, report or tolerance.
@@ -90,7 +89,7 @@ func (f *proofFlag) load(t *tool, s sources, p *molly.Program, o molly.Options, 
 	if err != nil {
 		return nil, err
 	}
-	stored, err := chooseProof(file, problem.Nodes)
+	stored, err := chooseProof(file, p, problem, use)
 	if err != nil {
 		return nil, f.refuse(err)
 	}
@@ -155,8 +154,8 @@ func withAllProperties(t *tool, s sources, p *molly.Program) (*molly.Program, er
 	return t.load(s, p.Files)
 }
 
-// chooseProof returns the unchecked certificate of a file for some nodes.
-func chooseProof(file storedCertificate, nodes []string) (*decide.Stored, error) {
+// chooseProof returns the unchecked certificate of a file for a problem.
+func chooseProof(file storedCertificate, p *molly.Program, problem decide.Problem, use proofUse) (*decide.Stored, error) {
 	switch {
 	case file.proof != nil:
 		return &decide.Stored{Proof: file.proof}, nil
@@ -165,13 +164,19 @@ func chooseProof(file storedCertificate, nodes []string) (*decide.Stored, error)
 	case file.bounded != nil:
 		return &decide.Stored{Bounded: file.bounded}, nil
 	}
-	i := slices.IndexFunc(file.sizes.Proofs, func(c *prove.Certificate) bool {
-		return slices.Equal(slices.Sorted(slices.Values(c.Nodes)), slices.Sorted(slices.Values(nodes)))
-	})
-	if i < 0 {
-		return nil, fmt.Errorf("none of its proofs is for these nodes; select a size with --role %s=NODES", file.sizes.Role)
+	proofs, err := file.table.For(p, problem.Nodes)
+	if err != nil {
+		return nil, err
 	}
-	return &decide.Stored{Proof: file.sizes.Proofs[i]}, nil
+	// They differ in their delay or skew. If none covers the problem, the widest explains why.
+	var stored *decide.Stored
+	for _, proof := range proofs {
+		stored = &decide.Stored{Proof: proof}
+		if covers(stored, problem, use) == nil {
+			break
+		}
+	}
+	return stored, nil
 }
 
 // covers returns why a certificate is of no use for a problem, or nil.

@@ -242,7 +242,8 @@ prove dead.ded --json
 verify dead.ded --eot 4 --eff 2 --look-further --json
 prove lemmas.ded --invariant early --certificate lemmas.cert --json
 check-certificate lemmas.cert lemmas.ded --json
-prove idle.ded --sizes server=2,3 --certificate sizes.cert --json
+prove idle.ded --sizes server=2,3 --json
+prove idle.ded --sizes server=2 --certificate sizes.cert --json
 check-certificate sizes.cert idle.ded --json
 verify idle.ded --sizes server=2 --json
 prove idle.ded --sizes server=2,3 --delay 0..1 --certificate table.cert --json

@@ -204,6 +204,33 @@ func (c *Certificates) Requested(p *molly.Program) (groups [][]int, _ error) {
 	return groups, nil
 }
 
+// For returns the unchecked proofs that have the constants of a program, and some nodes. It fails if there is none.
+func (c *Certificates) For(p *molly.Program, nodes []string) (proofs []*prove.Certificate, _ error) {
+	own, _ := certify.Constants(p.Program)
+	for _, proof := range c.Proofs {
+		sameNodes := slices.Equal(slices.Sorted(slices.Values(proof.Nodes)), slices.Sorted(slices.Values(nodes)))
+		if sameNodes && slices.Equal(c.definitions(proof.Constants, own), c.definitions(own, own)) {
+			proofs = append(proofs, proof)
+		}
+	}
+	if proofs != nil {
+		return proofs, nil
+	}
+	var flags []string
+	for _, a := range c.Axes {
+		switch a.Kind {
+		case Constant:
+			flags = append(flags, a.Flag()+"=VALUE")
+		case Size:
+			flags = append(flags, "--role "+a.Name+"=NODES")
+		}
+	}
+	if flags == nil {
+		return nil, errors.New("none of its proofs is for these nodes")
+	}
+	return nil, fmt.Errorf("none of its proofs is for these nodes and constants; select one with %s", strings.Join(flags, " "))
+}
+
 // definitions returns the values in a list of those varying constants and roles that the list among has.
 func (c *Certificates) definitions(list, among []string) (values []string) {
 	for _, a := range c.Axes {
