@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/dedalus"
@@ -35,11 +36,11 @@ func (s *Summary) suggestRanges(spec failure.Spec, hasDoubts bool) {
 	case spec.Delay > 0:
 		flags = append(flags, fmt.Sprintf("--delay %d..%d", spec.Delay, spec.Delay+2))
 	}
-	step := "to find the safe durations, add"
-	for _, flag := range flags {
-		step += " " + flag
+	step := "to find the safe durations"
+	if !s.Grade.Passes() { // the other cells will hardly pass either
+		step = "to look for a flaw that the durations mask"
 	}
-	s.Add(NextRow, "%s", step)
+	s.Add(NextRow, "%s, add %s", step, strings.Join(flags, " "))
 }
 
 // valuesAround returns a few values near that of a constant. The spec is valid with each.
