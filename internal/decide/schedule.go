@@ -192,7 +192,7 @@ func (s *scheduler) proveScopes(name search, share func() meter.Work) func(conte
 		prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(share)}
 		prover.brief, prover.progress = s.budget.effort/partialPart, name == recoveryScopes
 		prover.whole, prover.outgrown = s.attempts[wholeProof], s.outgrown
-		prover.uncapped = s.budget.effort / runsPart
+		prover.trial = s.budget.effort / runsPart
 		prover.attempt = s.attempts[name]
 		for ctx.Err() == nil {
 			news := s.growthNews()

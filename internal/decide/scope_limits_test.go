@@ -8,10 +8,11 @@ import (
 )
 
 func TestFirstSizeLimits(t *testing.T) {
-	const constants = `const A = 6; const B = 20; n("a", 0)@1..; vote("a", "b")@1..;`
+	const constants = `const A = 6; const C = 2; const B = 20; n("a", 0)@1..; vote("a", "b")@1..;`
 	for rules, want := range map[string]string{
 		`m(N, X + A) :- n(N, X), X < B;`:                                  "[A=2 B=2]",
 		`m(N, T + B) :- n(N, X), localtime(N, T), T > X + A;`:             "[A=2 B=7]",
+		`m(N, T + B) :- n(N, X), localtime(N, T), T + C > X + A;`:         "[]",
 		`m(N) :- n(N, _), B == 20 after A;`:                               "[]",
 		`m(N) :- n(N, _), K == count<V : vote(N, V)>, K >= A, B > 1;`:     "[]",
 		`m(N) :- vote(N, _), K == count<I : n(N, I)>, K >= A, B > 1;`:     "[A=2]",

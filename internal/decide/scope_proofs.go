@@ -24,7 +24,7 @@ type scopeProver struct {
 	attempt  *portfolio.Attempt // the current one
 	whole    *portfolio.Attempt // on the spec as written
 	outgrown func() bool        // see [scheduler.outgrown]
-	uncapped meter.Work         // for the attempts with smaller windows instead of caps
+	trial    meter.Work         // for the first attempts with smaller windows or leases
 	brief    meter.Work         // for the attempts that succeed soon if at all
 
 	progress bool // it proves only the progress properties of a spec that has never invariants too
@@ -91,7 +91,7 @@ func (s *scopeProver) tryWithoutCaps(ctx context.Context) (proved bool) {
 	if !slices.ContainsFunc(all, isWindow) || !slices.ContainsFunc(all, (*limit).isCap) {
 		return false
 	}
-	ctx, cancel := meter.WithLimit(ctx, s.uncapped)
+	ctx, cancel := meter.WithLimit(ctx, s.trial)
 	defer cancel()
 	before := s.proofs
 	s.limits = all.filter(func(l *limit) bool { return !l.isCap() })
@@ -190,9 +190,16 @@ func (s *scopeProver) tryFewerNodes(ctx context.Context) {
 // proveAndRaise attempts the current limits, and reports whether it has chosen others to try next.
 func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 	var work meter.Work
-	scope, err := s.prove(meter.Counting(ctx, &work), s.problem.instance())
+	attempt := meter.Counting(ctx, &work)
+	// Shorter durations change their ratios to the delay and the skew, which can make a proof much harder.
+	if s.proofs == 0 && slices.ContainsFunc(s.limits, func(l *limit) bool { return l.isDuration && l.binds() }) {
+		trial, cancel := meter.WithLimit(attempt, s.trial)
+		defer cancel()
+		attempt = trial
+	}
+	scope, err := s.prove(attempt, s.problem.instance())
 	r := scope.Proof
-	fails := r.Verdict == prove.Counterexample || err != nil
+	fails := r.Verdict == prove.Counterexample || err != nil || (attempt.Err() != nil && !scope.passes())
 	switch {
 	case s.known.decided():
 		return false
