@@ -11,7 +11,7 @@ func TestFirstSizeLimits(t *testing.T) {
 	const constants = `const A = 6; const C = 2; const B = 20; n("a", 0)@1..; vote("a", "b")@1..;`
 	for rules, want := range map[string]string{
 		`m(N, X + A) :- n(N, X), X < B;`:                                  "[A=2 B=2]",
-		`m(N, T + B) :- n(N, X), localtime(N, T), T > X + A;`:             "[A=2 B=7]",
+		`m(N, T + B) :- n(N, X), localtime(N, T), T > X + A;`:             "[A=4 B=14]",
 		`m(N, T + B) :- n(N, X), localtime(N, T), T + C > X + A;`:         "[]",
 		`m(N) :- n(N, _), B == 20 after A;`:                               "[]",
 		`m(N) :- n(N, _), K == count<V : vote(N, V)>, K >= A, B > 1;`:     "[]",
