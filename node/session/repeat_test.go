@@ -40,7 +40,9 @@ func TestRepeatedStepIsCompared(t *testing.T) {
 			_, err := x.Do(first.Action)
 			return err
 		},
-		"travel": func(x *session.Session, first *session.State) error { return errors.Join(x.Travel(first.Parent), x.Travel(first)) },
+		"travel": func(x *session.Session, first *session.State) error {
+			return errors.Join(x.Travel(first.Parent), x.Travel(first))
+		},
 		"reload": func(x *session.Session, _ *session.State) error { return x.Reload() },
 		"until": func(x *session.Session, _ *session.State) error {
 			p, err := predicate.Parse("a.value == 7", x.System.Nodes)
