@@ -41,6 +41,7 @@
 //	Draw                      draw a run as a space-time diagram
 //	DrawLineage, DrawPair     draw a tuple's derivations, alone or beside the run
 //	Conclude                  state the verdict for the figure of a goal
+//	ProvedBeyond              return what a given certificate proves beyond the bounds
 //	DrawSteps, StoredLabels   draw a tuple's steps as a chart; read the labels of the spec
 //	Report                    write a verdict as an HTML report
 //	ASP, Answer               export the problem to clingo, and read its answer

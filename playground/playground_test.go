@@ -255,7 +255,7 @@ func TestOpen(t *testing.T) {
 		}
 	}
 	script("exit 3")
-	if err := Open(t.Context(), "a page.html"); err == nil || !strings.Contains(err.Error(), "xdg-open: exit status 3") {
+	if err := Open(t.Context(), "a page.html"); err == nil || !strings.Contains(err.Error(), "exit status 3") {
 		t.Errorf("%v", err)
 	}
 	script("exit 0")

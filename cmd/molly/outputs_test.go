@@ -19,7 +19,7 @@ import (
 var undeclaredPaths = []string{
 	// Inputs.
 	"include", "spec", "spec-invariants", "open", "after", "plan", "cluster", "nodes-file", "model", "baseline",
-	"changed", "script", "from-clingo", "source",
+	"changed", "script", "from-clingo", "source", "proof",
 	// Directories in which Molly chooses the names. atomicfile.Write checks each file.
 	"shard-dir", "store", "certificates", "fuzz save", "live save", "simulate save", "merge save",
 	"perf save", "merge report", "perf report", "repro output", "build output",
