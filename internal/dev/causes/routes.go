@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"molly/circuit"
+	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/routes"
@@ -75,7 +76,7 @@ func (o Outcome) CheckRoutes(
 
 // required returns the run of a scenario if the routes must suffice in it, and otherwise nil.
 func (c *checker) required(ctx context.Context, found *routes.Result, sc failure.Scenario) *eval.Run {
-	if found.Fewer > 0 && sc.Size() >= found.Fewer {
+	if (found.Fewer > 0 && sc.Size() >= found.Fewer) || (c.exempts(sc) && !c.exempts(c.Run.Scenario)) {
 		return nil
 	}
 	run, err := c.Run.Evaluator.Run(ctx, c.Run.Spec, sc)
@@ -88,6 +89,13 @@ func (c *checker) required(ctx context.Context, found *routes.Result, sc failure
 		}
 	}
 	return run
+}
+
+// exempts reports whether the goal is the end of a wait at a node that crashes for good in a scenario.
+func (c *checker) exempts(sc failure.Scenario) bool {
+	wait, ends := c.Story.Index.EndedWait(c.Story.Outcome.Tuples[0])
+	ofWaiter := func(f failure.Fault) bool { return datalog.String(f.Node) == wait.Args[0] }
+	return ends && slices.ContainsFunc(sc.Of(failure.Crash), ofWaiter)
 }
 
 func starves(run *eval.Run) bool { return len(run.Starvation(run.Spec.EFF, run.Spec.EOT)) > 0 }

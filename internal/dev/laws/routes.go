@@ -15,7 +15,8 @@ import (
 
 // Routes is the law that a lineage's routes suffice: in each admissible scenario that requires and reaches
 // its goal, the goal still holds if any undrawn messages and alternatives stop. Without any route but the
-// first, that fails. The figure names or counts each route, and concludes with the verdict of verify.
+// first, that fails. The end of a wait is not required at a node that crashes. The figure names or counts
+// each route, and concludes with the verdict of verify.
 func Routes() Law { return routed(func(*causes.Outcome) {}) }
 
 // routed is [Routes] for outcomes that a function has edited.
@@ -41,12 +42,13 @@ func routed(edit func(*causes.Outcome)) Law {
 			o = t.checkRoutes(o, judged, scenarios, edit)
 			t.checkConclusion(s, o.Lineage)
 		}
+		t.checkWait(s, edit)
 	}
 	return Law{
 		check:       check,
-		preferences: preferences{additions: []func(*generator){fallback}},
+		preferences: preferences{additions: []func(*generator){fallback, answeredWait}},
 		decides:     0.5,
-		evidence:    []string{"sufficient routes", "several routes", "undrawn kind", "pass", "counterexample"},
+		evidence:    []string{"sufficient routes", "several routes", "undrawn kind", "pass", "counterexample", "wait"},
 		share:       0.5,
 	}
 }
@@ -65,6 +67,50 @@ func fallback(g *generator) {
 	} else {
 		g.add("expecting(%q)@2", to)
 		g.add("detour(%q)@async :- expecting(N), notin rescued(N)", via)
+	}
+}
+
+// answeredWait adds a wait that ends with an answer, or else a round later by a step of the node alone.
+// That step also ends the wait of a node that has crashed.
+func answeredWait(g *generator) {
+	waiter, peer := g.nodes[0], g.nodes[len(g.nodes)-1]
+	g.add("persistent inquired, appeased")
+	g.add("inquires(%q)@1", waiter)
+	g.add("inquired(N) :- inquires(N)")
+	g.add("inquiry(%q)@async :- inquires(_N)", peer)
+	g.add("response(%q)@async :- inquiry(_N)", waiter)
+	g.add("resigns(%q)@3", waiter)
+	g.add("appeased(N) :- response(N)")
+	g.add("appeased(N)@next :- resigns(N)")
+	g.add("unappeased(N) :- inquired(N), notin appeased(N)")
+}
+
+// checkWait checks the routes to the first end of a wait: that of [answeredWait], or of a transient relation.
+func (t *trial) checkWait(s *subject, edit func(*causes.Outcome)) {
+	observed := *s.Source()
+	wait, exists := observed.Datalog().Lookup("unappeased")
+	if transients := observed.Datalog().Transients; !exists && transients != nil {
+		wait, exists = transients[0].Relation, true
+	}
+	if !exists {
+		return
+	}
+	var ended datalog.RelID
+	observed.Program, ended = observed.WithEndedWaits(wait)
+	s = &subject{Question: must(observed.Question(molly.Options{}))}
+	judged := must(s.Run(t.ctx, failure.NewScenario(s.draw(t.Rand).Of(failure.Input)...)))
+	for time := 2; time <= judged.Run.EOT(); time++ {
+		ends := judged.Run.At(ended, time)
+		if len(ends) == 0 {
+			continue
+		}
+		scenarios, _ := s.scenarios(t.Rand)
+		o := must(causes.Reach(t.ctx, judged.Run, judged.Run.Fact(pick(t.Rand, ends...))))
+		t.checkRoutes(o, judged, s.withInputs(scenarios, judged.Scenario), edit)
+		if o.Story.Outcome.Search.Complete {
+			t.checked("wait")
+		}
+		return
 	}
 }
 

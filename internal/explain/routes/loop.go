@@ -68,6 +68,9 @@ func (l *loop) working(works func(Kind) bool) map[circuit.Lit]circuit.Lit {
 func (l *loop) conditionsOf(goal support.Goal) (c conditions) {
 	a, and := l.adversary, l.circuit.And
 	holds, required := a.Reaches(goal), and(a.Fair(), a.Reaches(l.precondition(goal)))
+	for _, crash := range l.exemptions(goal) {
+		required = and(required, a.Reaches(support.Goal{crash}).Not())
+	}
 	c.reached = a.Substitute(and(required, holds), l.whole)
 	c.missed = a.Substitute(and(required, holds.Not()), l.whole)
 	c.cut = and(c.reached, a.Fair(), holds.Not())
@@ -89,6 +92,22 @@ func (r *Result) precondition(goal support.Goal) (pre support.Goal) {
 		}
 	}
 	return pre
+}
+
+// exemptions returns the patterns of the crashes under which a goal is not required: a node that crashes
+// for good need not end its waits. It ignores a crash that the given run has, as the premise of its figure.
+func (r *Result) exemptions(goal support.Goal) (crashes []datalog.Fact) {
+	p := r.Run.Program()
+	for _, end := range goal {
+		if p.Relations[end.Relation].Purpose != datalog.EndedHelper || p.Crash == datalog.NoRelation {
+			continue
+		}
+		crash := datalog.Fact{Relation: p.Crash, Args: []datalog.Value{{}, end.Args[0], {}}, Time: 1}
+		if r.Simplest || !(support.Goal{crash}).Holds(r.Run) {
+			crashes = append(crashes, crash)
+		}
+	}
+	return crashes
 }
 
 // Precondition returns the tuples under which the routes must suffice.
