@@ -22,6 +22,10 @@ type Gaps struct {
 	Edges  float64 // between an edge and its neighbours
 	Layers float64 // between layers, at least
 	Lanes  float64 // between lanes
+	// Stem is how far an edge runs straight down from a layer before it turns. It is less than Layers.
+	Stem float64
+	// Slope is the ratio of an edge's turn to its horizontal run, if that is above the default.
+	Slope float64
 	// LaneWidths are the minimum widths, by lane. It may have fewer entries than there are lanes.
 	LaneWidths []float64
 	// Width, if not 0, is the maximum width, unless some layer alone is wider. It applies only to

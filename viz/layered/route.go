@@ -50,7 +50,7 @@ func (g *graph) gapAbove(layer int, x []float64, ports map[[2]int]float64) float
 			far = max(far, math.Abs(ports[[2]int{u, d}]-x[d]))
 		}
 	}
-	return min(max(g.gaps.Layers, steepest*far), 4*g.gaps.Layers)
+	return min(max(g.gaps.Layers, g.gaps.Stem+max(steepest, g.gaps.Slope)*far), 4*g.gaps.Layers)
 }
 
 // ports returns the x coordinates at which edges leave the bottom of their vertices, ordered by
@@ -88,7 +88,7 @@ func (g *graph) route(l *Layout, chain []int, x []float64, ports map[[2]int]floa
 	}
 	for _, v := range chain[1:] {
 		layer := g.vertices[v].layer
-		upright(l.Layers[layer-1].High)
+		upright(l.Layers[layer-1].High + g.gaps.Stem)
 		to := scene.Point{X: x[v], Y: l.Layers[layer].Low}
 		if math.Abs(to.X-at.X) < 0.01 {
 			upright(to.Y)
