@@ -42,7 +42,7 @@ func routed(edit func(*causes.Outcome)) Law {
 			o = t.checkRoutes(o, judged, scenarios, edit)
 			t.checkConclusion(s, o.Lineage)
 		}
-		t.checkWait(s, edit)
+		t.checkEndOfWait(s, edit)
 	}
 	return Law{
 		check:       check,
@@ -85,8 +85,8 @@ func answeredWait(g *generator) {
 	g.add("unappeased(N) :- inquired(N), notin appeased(N)")
 }
 
-// checkWait checks the routes to the first end of a wait: that of [answeredWait], or of a transient relation.
-func (t *trial) checkWait(s *subject, edit func(*causes.Outcome)) {
+// checkEndOfWait checks the routes to the first end of a wait: that of [answeredWait], or of a transient relation.
+func (t *trial) checkEndOfWait(s *subject, edit func(*causes.Outcome)) {
 	observed := *s.Source()
 	wait, exists := observed.Datalog().Lookup("unappeased")
 	if transients := observed.Datalog().Transients; !exists && transients != nil {
@@ -186,7 +186,7 @@ func (t *trial) noteRoutes(outcome *story.Outcome, tested int) {
 // checkConclusion compares the text of a lineage with a search of its own.
 func (t *trial) checkConclusion(s *subject, lineage *scene.Scene) {
 	v := must(s.Verify(t.ctx, molly.Search{}))
-	want := "Not verified"
+	want := ""
 	if len(v.Findings) > 0 {
 		want = "Counterexample"
 		t.checked("counterexample")
@@ -195,7 +195,7 @@ func (t *trial) checkConclusion(s *subject, lineage *scene.Scene) {
 		t.checked("pass")
 	}
 	concludes := func(it scene.Item) bool { return it.Class == "falsifier" && strings.HasPrefix(it.Title, want) }
-	if !slices.ContainsFunc(lineage.Items, concludes) {
-		t.fail("wrong conclusion", "the lineage lacks %q", want)
+	if slices.ContainsFunc(lineage.Items, concludes) != (want != "") {
+		t.fail("wrong conclusion", "the lineage does not conclude with %q", want)
 	}
 }

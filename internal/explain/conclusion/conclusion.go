@@ -30,6 +30,11 @@ type Search struct {
 	Verdict  *verify.Verdict
 	Answer   *decide.Answer // nil if the bounds were given
 	Beyond   *decide.Answer // a proof that includes the given bounds, or nil
+	// FailsBeyond is set if a further search has found a counterexample beyond the given bounds.
+	FailsBeyond bool
+	// Brief is set if the search had less effort than the user expects of molly verify. That may refute a pass
+	// under the bounds that the search has chosen, so only a proof counts.
+	Brief bool
 	// Run executes a scenario under the bounds of Verdict.
 	Run func(context.Context, failure.Scenario) (*verify.Judged, error)
 }
@@ -56,6 +61,9 @@ func Of(ctx context.Context, s Search) (*Conclusion, error) {
 		}
 		v.Counterexample, v.Violated = x.Run, focus.First(s.Program, found.Violated).Fact
 		v.Permanent = s.Answer != nil && s.Answer.Repeats
+	case s.FailsBeyond, s.Answer != nil && s.Answer.Beyond != nil:
+		v.FailsBeyond = true
+	case s.Brief && s.Answer != nil && s.Answer.WholeProof() == nil:
 	case stated != nil && s.Verdict.UnderItsBounds().Grade().Passes(): // the claim states its bounds
 		v.Pass, v.Proved = stated.Sentence(subject), stated.IsProved()
 		covered, _ := stated.Request()

@@ -12,12 +12,14 @@ import (
 )
 
 // Verdict is the result of verification, with which the figure of a goal concludes instead of a
-// cut. If it has neither a pass nor a counterexample, the search was inconclusive.
+// cut. If it has neither a pass nor a counterexample, the figure claims nothing.
 type Verdict struct {
 	Pass   string       // the sentence of its claim
 	Proved bool         // the pass is for runs of any length
 	Faults string       // the failure model that was searched
 	Bounds failure.Spec // that model with the bounds of the search
+	// FailsBeyond replaces a pass under given bounds if larger ones have a counterexample.
+	FailsBeyond bool
 
 	Counterexample *eval.Run
 	Violated       datalog.Fact // the violation of that run that Molly explains first

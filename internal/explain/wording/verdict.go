@@ -11,15 +11,15 @@ import (
 	"molly/internal/explain/story"
 )
 
-// verdict writes the result of verification.
+// verdict writes the result of verification, or returns "" if there is none.
 func (w Labeler) verdict(v *story.Verdict) string {
 	switch {
 	case v.Counterexample != nil:
 		return w.counterexample(v)
-	case w.Neutral: // symbols cannot state the conditions of a pass
+	case v.FailsBeyond:
+		return w.Word("A counterexample exists beyond the bounds of this figure", "⊥: > (EOT, EFF)")
+	case v.Pass == "", w.Neutral: // symbols cannot state the conditions of a pass
 		return ""
-	case v.Pass == "":
-		return "Not verified: the search found neither a counterexample nor a proof"
 	case v.Proved:
 		return "Proved: " + v.Pass
 	}
