@@ -42,7 +42,7 @@ func (f *drawFlags) forGoal(t *tool, p *molly.Program, o molly.Options) (*molly.
 	}
 	var reached []*goalRun
 	for _, program := range []*molly.Program{p, f.against.program} {
-		if r := f.runGoal(t, program, o); r != nil {
+		if r := f.runGoal(t.Context(), program, o); r != nil {
 			reached = append(reached, r)
 		}
 	}
@@ -69,20 +69,20 @@ type goalRun struct {
 
 // runGoal runs the fault flags and some more faults. It returns nil if there is no program, if the
 // run lacks the goal, or after an error, which recurs later.
-func (f *drawFlags) runGoal(t *tool, p *molly.Program, o molly.Options, more ...failure.Fault) *goalRun {
+func (f *drawFlags) runGoal(ctx context.Context, p *molly.Program, o molly.Options, more ...failure.Fault) *goalRun {
 	if p == nil {
 		return nil
 	}
 	partial, _ := p.UnlistedSetting(o.Settings())
 	faults, _ := f.faults.Parse(partial.Nodes)
 	faults = append(faults, more...)
-	q, err := p.ChooseForRun(t.Context(), o, f.rounds, faults...)
+	q, err := p.ChooseForRun(ctx, o, f.rounds, faults...)
 	if err == nil {
 		q, faults, err = q.Allowing(faults)
 	}
 	var x *molly.Execution
 	if err == nil {
-		x, err = q.Run(t.Context(), failure.NewScenario(faults...))
+		x, err = q.Run(ctx, failure.NewScenario(faults...))
 	}
 	if err != nil {
 		return nil
