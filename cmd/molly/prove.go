@@ -13,7 +13,9 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
+	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/internal/front/grid"
 	"molly/internal/front/proving"
 	"molly/internal/front/render/searches"
 	"molly/internal/front/terminal"
@@ -112,7 +114,7 @@ type proveFlags struct {
 	strict, showProof bool
 	verbose           bool
 	certificate       certificate
-	sizes             sizesFlag
+	table             tableFlags
 }
 
 func (t *tool) proveCommand() *cobra.Command {
@@ -120,10 +122,10 @@ func (t *tool) proveCommand() *cobra.Command {
 	f.searches = true
 	c := specCommand("prove FILE…", "Prove the invariant for runs of any length", &f, t.prove)
 	f.register(c)
-	f.sources.registerJSON(c)
+	t.RegisterFormats(c, &f.sources.json, cli.Text, cli.JSON, cli.LaTeX)
 	t.RegisterWerror(c)
 	f.unbounded.register(c)
-	f.sizes.register(c)
+	f.table.register(c)
 	f.certificate.register(c)
 	flags := c.Flags()
 	flags.BoolVar(&f.strict, "strict", false, "treat an unfinished check for a doubt as inconclusive")
@@ -134,8 +136,11 @@ func (t *tool) proveCommand() *cobra.Command {
 }
 
 func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
-	if f.sizes.Counts != nil {
-		return t.proveSizes(c, f, files)
+	table, err := f.table.request(t, c, f.sources, files)
+	if err != nil {
+		return err
+	} else if table != nil {
+		return t.proveTable(c, f, table)
 	}
 	start := time.Now()
 	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)
@@ -188,7 +193,7 @@ func (f *proveFlags) newAttempt(c *cobra.Command, e *session) (_ *proving.Attemp
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
 	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings, Strict: f.strict}
 	a.HidesWitnesses = !f.sources.json && !f.verbose && !e.Datalog().OnlyClaims()
-	a.OnlyAsWritten = f.sizes.Counts != nil || f.unbounded.hasDoubt
+	a.OnlyAsWritten = f.table.has(grid.Size) || f.unbounded.hasDoubt
 	return a, end
 }
 

@@ -247,9 +247,14 @@ prove dead.ded --json
 verify dead.ded --eot 4 --eff 2 --look-further --json
 prove lemmas.ded --invariant early --certificate lemmas.cert --json
 check-certificate lemmas.cert lemmas.ded --json
-prove idle.ded --sizes server=2,3 --certificate sizes.cert --json
+prove idle.ded --sizes server=2,3 --json
+prove idle.ded --sizes server=2 --certificate sizes.cert --json
 check-certificate sizes.cert idle.ded --json
 verify idle.ded --sizes server=2 --json
+prove idle.ded --sizes server=2,3 --delay 0..1 --certificate table.cert --json
+check-certificate table.cert idle.ded --json
+verify delivery/simple --delay 0..1 --json
+verify open.ded --delay 0..1 --eot 1 --eff 0 --json
 verify two-flaws.ded --json
 verify eventual.ded --json
 prove eventual.ded --settle --certificate eventual.cert --json
