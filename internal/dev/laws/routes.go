@@ -92,7 +92,8 @@ func (t *trial) checkEndOfWait(s *subject, edit func(*causes.Outcome)) {
 	if transients := observed.Datalog().Transients; !exists && transients != nil {
 		wait, exists = transients[0].Relation, true
 	}
-	if !exists {
+	// A transient declaration always adds the relation crash, from which Molly reads the exemption.
+	if !exists || (s.Spec.Crashes > 0 && observed.Datalog().Crash == datalog.NoRelation) {
 		return
 	}
 	var ended datalog.RelID
