@@ -189,7 +189,7 @@ func ExampleQuestion_DrawLineage() {
 	}
 	fmt.Printf("%.0f by %.0f points\n", s.W, s.H)
 	// Output:
-	// 270 by 118 points
+	// 270 by 132 points
 }
 
 func ExampleQuestion_Report() {

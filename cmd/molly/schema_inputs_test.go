@@ -2,6 +2,13 @@ package main
 
 // rare holds programs that produce keys that the bundled protocols do not.
 var rare = map[string]string{
+	"bystander.ded": `role server = "a", "b";
+persistent got, sent;
+may value("a", 1)@1;
+sent(N, V), ping("b", V)@async :- value(N, V), server(N);
+got(N, V) :- ping(N, V);
+never("invented") :- got(_, V), notin sent(_, V);
+`,
 	"idle.ded": `role server = "a", "b";
 persistent got, sent;
 may value("a", 1)@1;
@@ -247,7 +254,8 @@ prove dead.ded --json
 verify dead.ded --eot 4 --eff 2 --look-further --json
 prove lemmas.ded --invariant early --certificate lemmas.cert --json
 check-certificate lemmas.cert lemmas.ded --json
-prove idle.ded --sizes server=2,3 --json
+prove bystander.ded --sizes server=2,3 --json
+prove bystander.ded --sizes server=2,3 --delay 0..1 --json
 prove idle.ded --sizes server=2 --certificate sizes.cert --json
 check-certificate sizes.cert idle.ded --json
 verify idle.ded --sizes server=2 --json
