@@ -26,7 +26,7 @@ type NoGoError struct{ Err error }
 
 func (e *NoGoError) Error() string {
 	return "building the playground requires Go: " + e.Err.Error() +
-		"\nInstall Go 1.26 (https://go.dev/dl), or run molly from an unpacked release archive, which includes the page"
+		"\nInstall Go 1.27 (https://go.dev/dl), or run molly from an unpacked release archive, which includes the page"
 }
 
 func (e *NoGoError) Unwrap() error { return e.Err }

@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26" # go.mod would select the first release, without patches
+          go-version: "1.27" # go.mod would select the first release, without patches
           check-latest: true
           cache-dependency-path: |
             go.sum

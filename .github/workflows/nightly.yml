@@ -39,7 +39,7 @@ jobs:
           fetch-depth: 0 # .ci/sim needs an earlier release
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26" # go.mod would select the first release, without patches
+          go-version: "1.27" # go.mod would select the first release, without patches
           check-latest: true
           cache-dependency-path: |
             go.sum
@@ -68,7 +68,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26" # go.mod would select the first release, without patches
+          go-version: "1.27" # go.mod would select the first release, without patches
           check-latest: true
       - run: .ci/platforms --all
   vulnerabilities:

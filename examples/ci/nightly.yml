@@ -21,7 +21,7 @@ jobs:
           path: .molly
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26" # go.mod would select the first release, without patches
+          go-version: "1.27" # go.mod would select the first release, without patches
           check-latest: true
           cache-dependency-path: .molly/go.sum
       - name: Build molly
