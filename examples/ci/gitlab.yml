@@ -1,7 +1,7 @@
 stages: [check]
 .molly:
   stage: check
-  image: golang:1.26
+  image: golang:1.27
   before_script:
     - git clone --depth 1 --branch "$MOLLY_REF" "$MOLLY" .molly
     - go build -C .molly -o "$PWD/.molly-bin/" ./cmd/molly

@@ -74,7 +74,7 @@ func BenchmarkGringo(b *testing.B) {
 		{"facts", facts, 1_000_000},
 	} {
 		b.Run(c.name, func(b *testing.B) {
-			molly := row{spec: c.spec, command: "molly run s.ded --relation total", want: "total("}
+			molly := row{spec: c.spec, command: "molly run s.ded --relation total", want: "holds:"}
 			gringo := row{spec: c.forGringo, command: "gringo --text <s.ded | grep ^total", want: "total("}
 			for b.Loop() {
 				ours, theirs := molly.measure(b, c.size), gringo.measure(b, c.size)

@@ -168,7 +168,7 @@ type program struct {
 }
 
 func (p program) spec(n int) string {
-	return "// molly: nodes=a eot=1 eff=0 crashes=0\n" + p.dedalus + "\nnever(\"negative\") :- total(_, K), K < 0;\n" +
+	return "// molly: nodes=a eot=1 eff=0 crashes=0\n" + p.dedalus + "\nnever(\"large\") :- total(_, K), K > 10000000;\n" +
 		p.rows(n, "%s(\"a\", %s)@1;\n")
 }
 

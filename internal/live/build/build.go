@@ -19,8 +19,8 @@ import (
 	"strings"
 )
 
-// The overlay is tested with these versions of Go. Later ones work if it still applies.
-const oldestGo, newestGo = "go1.26", "go1.27"
+// The overlay is tested with this version of Go. Later ones work if it still applies.
+const testedGo = "go1.27"
 
 // Options describe a build.
 type Options struct {
@@ -122,7 +122,7 @@ func (b *builder) prepare() error {
 		return err
 	}
 	b.version, _, _ = strings.Cut(env.GOVERSION, " ")
-	if version.IsValid(b.version) && version.Compare(b.version, oldestGo) < 0 {
+	if version.IsValid(b.version) && version.Compare(b.version, testedGo) < 0 {
 		return b.unsupported(errors.New("it is too old"))
 	}
 	b.env = []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0"}
@@ -145,8 +145,8 @@ func (b *builder) prepare() error {
 func (b *builder) overlayFile() string { return filepath.Join(b.work, "overlay.json") }
 
 func (b *builder) unsupported(cause error) error {
-	return fmt.Errorf("the toolchain %s is not supported: %w\nhint: set GOTOOLCHAIN to a release from %s to %s, "+
-		"such as %[4]s.0", b.version, cause, oldestGo, newestGo)
+	return fmt.Errorf("the toolchain %s is not supported: %w\nhint: set GOTOOLCHAIN to a release of %s, "+
+		"such as %[3]s.0", b.version, cause, testedGo)
 }
 
 func (b *builder) link(main *goPackage, packages []*goPackage, file string) error {
