@@ -85,6 +85,18 @@ func (q *Question) decide(ctx context.Context, o Search) (*Verdict, error) {
 // Run executes one scenario and checks the invariant. It fails with a *verify.ProgramError, an
 // *eval.LimitError or the context's error, or if the scenario is not admissible.
 func (q *Question) Run(ctx context.Context, sc Scenario) (*Execution, error) {
+	return q.judge(ctx, sc, (*verify.World).Judge)
+}
+
+// RunCompact is like Run, but records no derivations, so that unchanged state costs nothing. Its
+// run has tuples and messages only; see [eval.Evaluator.RunCompact].
+func (q *Question) RunCompact(ctx context.Context, sc Scenario) (*Execution, error) {
+	return q.judge(ctx, sc, (*verify.World).JudgeCompact)
+}
+
+func (q *Question) judge(
+	ctx context.Context, sc Scenario, judge func(*verify.World, context.Context, Scenario) (*Execution, error),
+) (*Execution, error) {
 	q, sc, err := q.admitting(sc)
 	if err != nil {
 		return nil, err
@@ -93,7 +105,7 @@ func (q *Question) Run(ctx context.Context, sc Scenario) (*Execution, error) {
 	if err != nil {
 		return nil, err
 	}
-	return w.Judge(ctx, sc)
+	return judge(w, ctx, sc)
 }
 
 // RunAtEOT is like Run, but computes the relations that only the invariant reads just at EOT. That

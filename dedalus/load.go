@@ -158,6 +158,9 @@ func (ld *loading) read(s *source) {
 			ld.Broken = true
 			return
 		}
+		if ld.addRow(c) {
+			continue
+		}
 		n := c.Tree()
 		switch {
 		case n == nil:
@@ -170,7 +173,6 @@ func (ld *loading) read(s *source) {
 			ld.includers = ld.includers[:len(ld.includers)-1]
 		case n.Head == nil:
 			ld.readForm(n)
-		case ld.addRow(n):
 		default:
 			heads := ld.Build.Heads(n)
 			for _, built := range heads {

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/build"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
@@ -46,12 +47,12 @@ type loading struct {
 	*unit.Unit
 	sources []Source
 	loader  Loader
-	closed  bool              // only bundled files can be included
-	roots   []directory       // directories of the root files
-	seen    map[string]bool   // the files that were read, by key
-	gather  directives        // the settings from directives
-	shapes  map[factShape]int // the number of plain facts per relation and column types; see addRow
-	ignore  []Ignore          // the comments that suppress warnings, from all files
+	closed  bool            // only bundled files can be included
+	roots   []directory     // directories of the root files
+	seen    map[string]bool // the files that were read, by key
+	gather  directives      // the settings from directives
+	rows    rowReader
+	ignore  []Ignore // the comments that suppress warnings, from all files
 
 	includers []includer          // the chain of files whose include clauses are being read
 	included  []includedDirective // the directives of included files
@@ -66,7 +67,8 @@ func newLoading(l Loader) *loading {
 	r := report.New()
 	r.Ctx = l.Context
 	u := &unit.Unit{Reporter: r, Build: build.Builder{Reporter: r}, Bundled: map[string]bool{}}
-	return &loading{Unit: u, loader: l, shapes: map[factShape]int{}, seen: map[string]bool{}}
+	rows := rowReader{shapes: map[string]*int{}, heads: map[ast.RowHead]*ast.RowHead{}}
+	return &loading{Unit: u, loader: l, rows: rows, seen: map[string]bool{}}
 }
 
 // once reports whether this is the first time that a file key is seen.

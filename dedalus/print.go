@@ -40,6 +40,11 @@ func (p *Program) String() string {
 			b.WriteString(d.FormatLasting(d.Lasting[c.Index]) + ";")
 		case lower.InputClause:
 			b.WriteString(d.FormatInput(d.Inputs[c.Index]) + ";")
+		case lower.RowClauses:
+			for _, f := range d.Facts[c.Index:][:c.Count] {
+				b.WriteString(d.FormatFact(f) + ";\n")
+			}
+			continue
 		default:
 			b.WriteString(d.FormatFact(d.Facts[c.Index]))
 			if c.Count > 1 {

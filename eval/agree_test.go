@@ -150,9 +150,12 @@ func disagreement(t randprog.Task, space *eval.Space, ev *eval.Evaluator, sc fai
 	return spaceDiffers(space, run)
 }
 
-// referenceDiffers describes how a run differs from the reference. It skips runs that are too large
-// for the reference.
+// referenceDiffers describes how a run differs from the compact one or from the reference. It skips runs
+// that are too large for the reference.
 func referenceDiffers(t randprog.Task, run *eval.Run) string {
+	if d := compactDiffers(run); d != "" {
+		return d
+	}
 	want, err := naive.Run(t.Program, t.Nodes, t.Spec, run.Scenario)
 	if err != nil {
 		return ""

@@ -41,8 +41,8 @@ type Evaluator struct {
 	strata       []stratum
 	inductive    []*rule
 	async        []*rule
-	stableRules  []*rule             // implicit rules that carry stable tuples through an outage
-	given        map[int][]givenFact // the program's facts, by time
+	stableRules  []*rule         // implicit rules that carry stable tuples through an outage
+	given        map[int][]int32 // the program's facts by time, each as its relation and then its values
 	lasting      []lastingFact
 	inputs       map[int][]inputFact // the optional inputs, by time
 	choices      *failure.Inputs     // the default for failure.Spec.Inputs
@@ -102,7 +102,7 @@ func New(p *datalog.Program, nodes []string, o Options) (*Evaluator, error) {
 	}
 	e := &Evaluator{
 		program: p, nodes: slices.Clone(nodes), options: o,
-		given: map[int][]givenFact{}, inputs: map[int][]inputFact{}, choices: p.Choices(),
+		given: map[int][]int32{}, inputs: map[int][]inputFact{}, choices: p.Choices(),
 		indexes: make([][][]int, len(p.Relations)),
 		values:  newValues(),
 		nodeOf:  map[valueID]int{},

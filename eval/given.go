@@ -1,9 +1,12 @@
 package eval
 
 import (
+	"iter"
+
 	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/room"
 )
 
 // This file adds the base facts, which no rule derives: program facts, inputs, and the tuples of
@@ -36,7 +39,11 @@ func (e *Evaluator) compileFacts(p *datalog.Program) {
 		return g
 	}
 	for _, f := range p.Facts {
-		e.given[f.Time] = append(e.given[f.Time], given(f.Relation, f.Args))
+		list := append(room.For(e.given[f.Time], 1+len(f.Args)), valueID(f.Relation))
+		for _, v := range f.Args {
+			list = append(list, e.values.id(v))
+		}
+		e.given[f.Time] = list
 	}
 	for _, f := range p.Lasting {
 		e.lasting = append(e.lasting, lastingFact{given(f.Relation, f.Args), f.Time})
@@ -52,16 +59,38 @@ func (e *Evaluator) compileFacts(p *datalog.Program) {
 	}
 }
 
-// receive adds the base facts of the current time.
-func (m *machine) receive() {
-	for _, g := range m.given[m.now] {
-		m.give(g, m.isUp(g.tuple[0]))
-	}
-	for _, l := range m.lasting {
-		if l.from <= m.now {
-			m.give(l.givenFact, m.isUp(l.tuple[0]))
+// givenAt yields the program's facts of a time.
+func (e *Evaluator) givenAt(time int) iter.Seq[givenFact] {
+	return func(yield func(givenFact) bool) {
+		for rest := e.given[time]; len(rest) > 0; {
+			end := 1 + e.program.Relations[rest[0]].Arity()
+			if !yield(givenFact{int(rest[0]), rest[1:end]}) {
+				return
+			}
+			rest = rest[end:]
 		}
 	}
+}
+
+// receive adds the base facts of the current time.
+func (m *machine) receive() {
+	if m.compact != nil {
+		m.receiveCompact()
+		return
+	}
+	m.receiveFacts()
+	m.receiveLasting()
+	m.receiveInputs()
+	m.receiveBuiltins()
+}
+
+func (m *machine) receiveFacts() {
+	for g := range m.givenAt(m.now) {
+		m.give(g, m.isUp(g.tuple[0]))
+	}
+}
+
+func (m *machine) receiveInputs() {
 	for _, in := range m.inputs[m.now] {
 		lit := m.net.Occurs(in.occurrence)
 		if !m.program.HoldsWhileDown(datalog.RelID(in.relation)) {
@@ -69,7 +98,14 @@ func (m *machine) receive() {
 		}
 		m.give(in.givenFact, lit)
 	}
-	m.receiveBuiltins()
+}
+
+func (m *machine) receiveLasting() {
+	for _, l := range m.lasting {
+		if l.from <= m.now {
+			m.give(l.givenFact, m.isUp(l.tuple[0]))
+		}
+	}
 }
 
 func (m *machine) receiveBuiltins() {

@@ -1,7 +1,6 @@
 package eval
 
 import (
-	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -19,38 +18,70 @@ func (h History) Holds(time int) bool {
 	return found
 }
 
-// History lists the tuples that a relation holds at any of the given sorted times, in tuple order.
-func (r *Run) History(relation datalog.RelID, times ...int) []History {
-	var single []History // one entry per tuple and time, merged below
-	for _, t := range times {
-		for _, f := range r.At(relation, t) {
-			single = append(single, History{r.Args(f), []int{t}})
+// History lists the tuples that a relation holds at any of the given sorted times, in tuple order. Their
+// lists of times can share memory. If rounds share a table, only its changes are read.
+func (r *Run) History(relation datalog.RelID, times ...int) (list []History) {
+	times = slices.Clone(times)
+	tuples := tupleSet{arity: r.program.Relations[relation].Arity()}
+	var since []int // by tuple: the index of the time from which it has held, or none
+	before := &noTuples
+	for i := range len(times) + 1 {
+		now, kept := &noTuples, 0
+		if i < len(times) {
+			now = r.tableAt(relation, times[i])
 		}
-	}
-	slices.SortFunc(single, func(a, b History) int {
-		return cmp.Or(datalog.CompareTuples(a.Tuple, b.Tuple), cmp.Compare(a.Times[0], b.Times[0]))
-	})
-	var list []History
-	for _, s := range single {
-		if last := len(list) - 1; last >= 0 && datalog.CompareTuples(list[last].Tuple, s.Tuple) == 0 {
-			list[last].Times = append(list[last].Times, s.Times...)
-		} else {
-			list = append(list, s)
+		if now.extends(before) {
+			kept = before.n
 		}
+		for local := kept; local < before.n; local++ {
+			if row := before.row(local); now.find(row) < 0 {
+				k := tuples.find(row)
+				list[k].add(times[since[k]:i:i])
+				since[k] = none
+			}
+		}
+		for local := kept; local < now.n; local++ {
+			k, added := tuples.add(now.row(local))
+			if added {
+				list, since = append(list, History{Tuple: r.decode(now.row(local))}), append(since, none)
+			}
+			if since[k] == none {
+				since[k] = i
+			}
+		}
+		before = now
 	}
+	slices.SortFunc(list, func(a, b History) int { return datalog.CompareTuples(a.Tuple, b.Tuple) })
 	return list
+}
+
+// add appends times, and keeps the first list that it gets.
+func (h *History) add(times []int) {
+	if h.Times == nil {
+		h.Times = times
+	} else {
+		h.Times = append(h.Times, times...)
+	}
 }
 
 // Changes returns the tuples that a relation gained and lost since the previous time, sorted.
 func (r *Run) Changes(relation datalog.RelID, time int) (added, gone [][]datalog.Value) {
-	for _, h := range r.History(relation, time-1, time) {
-		before, now := h.Holds(time-1), h.Holds(time)
-		switch {
-		case now && (!before || time == 1): // crashes and outages hold at all times, also at 0
-			added = append(added, h.Tuple)
-		case before && !now:
-			gone = append(gone, h.Tuple)
-		}
+	before, now := r.tableAt(relation, time-1), r.tableAt(relation, time)
+	if time == 1 { // crashes and outages hold at all times, also at 0
+		before = &noTuples
 	}
-	return added, gone
+	kept := 0
+	if now.extends(before) {
+		kept = before.n
+	}
+	extra := func(t, other *table) (list [][]datalog.Value) {
+		for local := kept; local < t.n; local++ {
+			if other.find(t.row(local)) < 0 {
+				list = append(list, r.decode(t.row(local)))
+			}
+		}
+		slices.SortFunc(list, datalog.CompareTuples)
+		return list
+	}
+	return extra(now, before), extra(before, now)
 }

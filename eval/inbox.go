@@ -92,7 +92,7 @@ func (s *Stepper) enterFaults(observers []string, faults []failure.Fault) {
 // faults. It skips the locations that the function here rejects.
 func (s *Stepper) give(time int, faults []failure.Fault, here func(location valueID) bool) {
 	m := s.machine
-	for _, g := range m.given[time] {
+	for g := range m.givenAt(time) {
 		if here(g.tuple[0]) {
 			m.give(g, circuit.True)
 		}

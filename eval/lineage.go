@@ -44,6 +44,7 @@ type table struct {
 	number  int32 // index into Lineage.tables
 	ids     []FactID
 	indexes []*index // indexed like Evaluator.indexes; each is nil until first used
+	longest *int     // the size of the longest table that has the same memory, or nil if it is not shared; see reuse.go
 }
 
 type factRecord struct {
@@ -150,14 +151,19 @@ func (l *Lineage) Given(f FactID) bool { return l.facts[f].given || l.Time(f) ==
 
 // At returns the facts of a relation at a time, in the order in which they were
 // found. The caller must not change the slice. crash and outage hold at every time.
-func (l *Lineage) At(r datalog.RelID, time int) []FactID {
+func (l *Lineage) At(r datalog.RelID, time int) []FactID { return l.tableAt(r, time).ids }
+
+// noTuples is the table of every time outside a run.
+var noTuples table
+
+func (l *Lineage) tableAt(r datalog.RelID, time int) *table {
 	if l.timeless(r) {
 		time = 0
 	}
 	if time < 0 || time > l.eot {
-		return nil
+		return &noTuples
 	}
-	return l.table(int(r), time).ids
+	return l.table(int(r), time)
 }
 
 // timeless reports whether a relation has the same tuples at every time.

@@ -163,8 +163,7 @@ func (m *machine) send(r *rule, head []valueID) {
 		switch {
 		case lit == circuit.False:
 		case !r.aggregates:
-			id, _ := m.insert(m.table(int(r.Head.Relation), a.at), head)
-			m.record(r, id, a.at, lit)
+			m.conclude(r, head, a.at, lit)
 		default:
 			f := m.record(r, none, a.at, lit)
 			if a.at == m.next {

@@ -129,7 +129,7 @@ func (m *machine) require(lit circuit.Lit) bool {
 
 // carryStable carries the stable tuples of nodes that are down into the next round.
 func (m *machine) carryStable() {
-	if !m.outages {
+	if !m.outages || (m.constant && !slices.Contains(m.downNow, circuit.True)) {
 		return
 	}
 	for _, r := range m.stableRules {
@@ -145,8 +145,7 @@ func (m *machine) carryStable() {
 			}
 			m.tick(1)
 			m.matched, m.absent = append(m.matched[:0], id), m.absent[:0]
-			head, _ := m.insert(m.table(relation, m.next), m.row(id))
-			m.record(r, head, m.next, lit)
+			m.conclude(r, m.row(id), m.next, lit)
 		}
 	}
 }
@@ -158,6 +157,9 @@ func (m *machine) written(id FactID) circuit.Lit {
 	relation := m.Relation(id)
 	if !m.observerOnly[relation] {
 		return f.lit // no other rule can derive it at a node that is down
+	}
+	if m.compact != nil { // no message reaches a node that is down
+		return constant(int(f.local) < m.compact.written[relation])
 	}
 	lits := m.lits[:0]
 	for i := f.firings; i != none; i = m.firings[i].next {

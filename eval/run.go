@@ -65,6 +65,9 @@ func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (
 	if _, err := e.checkScenario(prev.Spec, s); err != nil {
 		return nil, err
 	}
+	if prev.machine.compact != nil { // its tables share memory
+		return e.run(ctx, prev.Spec, s, nil)
+	}
 	from := e.firstDifference(prev.Scenario, s, prev.Spec)
 	// attributeArrivals has changed the rounds in which a faulty message can arrive.
 	attributed := prev.Spec.Async && from <= prev.Spec.EFF+prev.Spec.Delay+prev.Spec.CopyDelay()

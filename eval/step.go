@@ -68,10 +68,19 @@ func (m *machine) deriveNextRound() {
 
 // derive applies a rule whose body relations are fully computed.
 func (m *machine) derive(r *rule) {
+	if m.compact != nil {
+		m.deriveCompact(r)
+	} else {
+		m.evaluate(r, r.plan)
+	}
+}
+
+// evaluate is derive with one of the rule's plans.
+func (m *machine) evaluate(r *rule, p *plan) {
 	if len(m.waiting) > 0 {
 		m.collectWaiting(r)
 	}
-	m.apply(r.plan)
+	m.apply(p)
 	if r.aggregates {
 		m.aggregate(r)
 	}

@@ -15,7 +15,11 @@ func (m *machine) closeStratum(number int) {
 			m.derive(r)
 		}
 	}
-	if len(s.loop) > 0 && !m.skipped(s.relations[0]) {
+	switch {
+	case len(s.loop) == 0 || m.skipped(s.relations[0]):
+	case m.compact != nil:
+		m.reuse(&m.compact.strata[number], m.now, 0, func() { m.ground(s) })
+	default:
 		m.ground(s)
 	}
 	if m.err != nil {

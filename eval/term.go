@@ -50,7 +50,7 @@ func (m *machine) keyValue(e *expr) (valueID, outcome) {
 		return m.term(e)
 	}
 	n, o := m.arithmetic.number(e.term)
-	if id, met := m.values.ints[n]; met {
+	if id, met := m.values.knownNumber(n); met {
 		return id, o
 	}
 	return noValue, o

@@ -7,7 +7,8 @@ const small = 8
 
 // tupleSet is a set of tuples of one arity, numbered in insertion order.
 //
-// Invariant: len(cols) == n·arity, and slots indexes every tuple once n > small.
+// Invariant: len(cols) == n·arity, and slots indexes every tuple once n > small. If the set shares its
+// memory with a longer one, slots and indexes also have the later tuples of that.
 type tupleSet struct {
 	arity int
 	n     int
@@ -31,7 +32,7 @@ func (s *tupleSet) find(t []valueID) int {
 	}
 	mask := uint32(len(s.slots) - 1)
 	for h := hashTuple(t) & mask; s.slots[h] != 0; h = (h + 1) & mask {
-		if i := int(s.slots[h] - 1); slices.Equal(s.row(i), t) {
+		if i := int(s.slots[h] - 1); i < s.n && slices.Equal(s.row(i), t) {
 			return i
 		}
 	}
@@ -121,7 +122,7 @@ func (x *index) lookup(s *tupleSet, key []valueID) int {
 	mask := uint32(len(x.first) - 1)
 	for h := hashTuple(key) & mask; x.first[h] != 0; h = (h + 1) & mask {
 		i := int(x.first[h] - 1)
-		if x.matches(s.row(i), key) {
+		if i < s.n && x.matches(s.row(i), key) {
 			return i
 		}
 	}

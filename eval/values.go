@@ -1,10 +1,10 @@
 package eval
 
 import (
-	"maps"
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/base/room"
 )
 
 // valueID is an interned value: equal values have equal numbers.
@@ -13,45 +13,52 @@ type valueID = int32
 // noValue is the ID of a value that occurs in no tuple.
 const noValue valueID = -1
 
-// values interns the values of a run.
+// values interns the constants of a program, or the values of a run.
 type values struct {
-	list  []datalog.Value
-	ints  map[int64]valueID
-	texts map[string]valueID
+	list      []datalog.Value // by ID, including the constants
+	ints      map[int64]valueID
+	texts     map[string]valueID
+	constants *values // those that the maps of a run omit; nil for a program
 }
 
 func newValues() *values {
 	return &values{ints: map[int64]valueID{}, texts: map[string]valueID{}}
 }
 
-func (v *values) clone() *values {
-	return &values{list: slices.Clone(v.list), ints: maps.Clone(v.ints), texts: maps.Clone(v.texts)}
+// extension returns the values of a run, which share the memory of the constants. Those must not change any more.
+func (v *values) extension() *values {
+	run := newValues()
+	run.list, run.constants = slices.Clip(v.list), v
+	return run
 }
 
 func (v *values) id(x datalog.Value) valueID {
 	if x.Type() == datalog.Integer {
 		return v.number(x.Number())
 	}
-	id, ok := v.texts[x.Text()]
+	id, ok := v.known(x)
 	if !ok {
-		id = valueID(len(v.list))
+		id = v.add(x)
 		v.texts[x.Text()] = id
-		v.list = append(v.list, x)
 	}
 	return id
 }
 
 func (v *values) number(n int64) valueID {
-	id, ok := v.ints[n]
+	id, ok := v.knownNumber(n)
 	if !ok {
-		id = valueID(len(v.list))
+		id = v.add(datalog.Int(n))
 		v.ints[n] = id
-		v.list = append(v.list, datalog.Int(n))
 	}
 	return id
 }
 
-// forget truncates the table to its first n values.
+func (v *values) add(x datalog.Value) valueID {
+	v.list = append(room.For(v.list, 1), x)
+	return valueID(len(v.list) - 1)
+}
+
+// forget truncates the table to its first n values, which must include the constants.
 func (v *values) forget(n int) {
 	for _, x := range v.list[n:] {
 		if x.Type() == datalog.Integer {
@@ -64,11 +71,25 @@ func (v *values) forget(n int) {
 }
 
 // known returns the ID of a value without interning it.
-func (v *values) known(x datalog.Value) (valueID, bool) {
+func (v *values) known(x datalog.Value) (id valueID, ok bool) {
 	if x.Type() == datalog.Integer {
-		id, ok := v.ints[x.Number()]
-		return id, ok
+		return v.knownNumber(x.Number())
 	}
-	id, ok := v.texts[x.Text()]
+	if v.constants != nil {
+		id, ok = v.constants.texts[x.Text()]
+	}
+	if !ok {
+		id, ok = v.texts[x.Text()]
+	}
+	return id, ok
+}
+
+func (v *values) knownNumber(n int64) (id valueID, ok bool) {
+	if v.constants != nil {
+		id, ok = v.constants.ints[n]
+	}
+	if !ok {
+		id, ok = v.ints[n]
+	}
 	return id, ok
 }

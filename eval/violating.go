@@ -48,7 +48,7 @@ func (r *Run) Unabridged(f FactID) (list []datalog.Fact) {
 	for id := range r.FiringsOf(f) {
 		firing := r.Firing(id)
 		rule := r.program.Rule(firing.Rule)
-		if rule.Head.Omitted == nil {
+		if rule.Head.Omitted == nil || firing.Then != r.Time(f) { // a compact run adds the firings of later rounds
 			continue
 		}
 		vars := make([]datalog.Value, len(rule.Vars))

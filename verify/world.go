@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -164,16 +165,40 @@ func (w *World) Judge(ctx context.Context, sc failure.Scenario) (*Judged, error)
 	if err != nil {
 		return nil, err
 	}
-	if over := run.Overflows(); len(over) > 0 {
-		return nil, overflowError(w.program, reachedOverflow{sc, over[0]}, 64)
+	return w.judge(run)
+}
+
+// JudgeCompact is like [World.Judge] with [eval.Evaluator.RunCompact], so the run explains nothing.
+func (w *World) JudgeCompact(ctx context.Context, sc failure.Scenario) (*Judged, error) {
+	free := sync.OnceValues(func() (*eval.Run, error) { return w.eval.RunCompact(ctx, w.options.Spec, nil) })
+	if err := w.initCheckerFrom(free); err != nil {
+		return nil, err
 	}
-	j := w.checker.check(run)
-	return &j, nil
+	evaluate := free
+	if len(sc) > 0 {
+		evaluate = func() (*eval.Run, error) { return w.eval.RunCompact(ctx, w.options.Spec, sc) }
+	}
+	run, err := evaluate()
+	if err != nil {
+		return nil, err
+	}
+	return w.judge(run)
+}
+
+func (w *World) judge(run *eval.Run) (*Judged, error) {
+	if over := run.Overflows(); len(over) > 0 {
+		return nil, overflowError(w.program, reachedOverflow{run.Scenario, over[0]}, 64)
+	}
+	return new(w.checker.check(run)), nil
 }
 
 // initChecker creates the invariant checker. It needs the failure-free run only for the default
 // invariant or for FailureFree outcomes.
 func (w *World) initChecker(ctx context.Context) error {
+	return w.initCheckerFrom(func() (*eval.Run, error) { return w.Free(ctx) })
+}
+
+func (w *World) initCheckerFrom(failureFree func() (*eval.Run, error)) error {
 	if w.checker != nil {
 		return nil
 	}
@@ -182,7 +207,7 @@ func (w *World) initChecker(ctx context.Context) error {
 		w.checker = &checker{program: w.program, eot: spec.EOT, eff: spec.EFF, expectAll: true}
 		return nil
 	}
-	free, err := w.Free(ctx)
+	free, err := failureFree()
 	if err == nil {
 		w.checker = newChecker(free, spec, outcomes)
 	}

@@ -72,7 +72,7 @@ func (t *tool) run(c *cobra.Command, f *runFlags, files []string) error {
 		return err
 	}
 	e.single = true
-	if x.Judged, err = e.execute(t.Context(), sc); err != nil {
+	if x.Judged, err = e.noteRun(e.RunCompact(t.Context(), sc)); err != nil {
 		return err
 	}
 	if answered && len(x.Violated) == 0 {
@@ -105,7 +105,11 @@ type execution struct {
 
 // execute runs one scenario and adds the run's warnings to the session's.
 func (e *session) execute(ctx context.Context, sc failure.Scenario) (*verify.Judged, error) {
-	x, err := e.Run(ctx, sc)
+	return e.noteRun(e.Run(ctx, sc))
+}
+
+// noteRun adds the warnings of a run to the session's, or describes its error.
+func (e *session) noteRun(x *verify.Judged, err error) (*verify.Judged, error) {
 	if err != nil {
 		return nil, e.failed(err)
 	}

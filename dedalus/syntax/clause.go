@@ -58,8 +58,13 @@ func cut(f *File) []*Clause {
 	return list
 }
 
-// newClause returns the clause f.Tokens[first:last]. It shares the file's tokens if it can.
+// newClause returns the clause f.Tokens[first:last].
 func newClause(f *File, first, last int, end Token, ended bool) *Clause {
+	return new(Clause).set(f, first, last, end, ended)
+}
+
+// set is like newClause, but overwrites c. It shares the file's tokens if it can.
+func (c *Clause) set(f *File, first, last int, end Token, ended bool) *Clause {
 	code := f.Tokens[first:last]
 	if ended {
 		code = code[:len(code)-1]
@@ -68,7 +73,8 @@ func newClause(f *File, first, last int, end Token, ended bool) *Clause {
 	if slices.ContainsFunc(code, isComment) {
 		code = slices.DeleteFunc(slices.Clone(code), isComment)
 	}
-	return &Clause{First: first, Last: last, Tokens: slices.Clip(code), Ended: ended, End: end, file: f}
+	*c = Clause{First: first, Last: last, Tokens: slices.Clip(code), Ended: ended, End: end, file: f}
+	return c
 }
 
 // Tree returns the clause's parse tree, or nil if it has a syntax error.

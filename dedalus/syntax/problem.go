@@ -50,11 +50,9 @@ func (c *Clause) parse() {
 		c.problem = at(c.Tokens[0], fmt.Sprintf("clause has more than %d tokens", maxTokens), "end each clause with `;`")
 		return
 	}
-	if c.Ended {
-		c.tree = parseFact(c.Tokens)
-		if c.tree != nil {
-			return
-		}
+	c.tree = c.parseFact()
+	if c.tree != nil {
+		return
 	}
 	c.problem = brokenToken(c.Tokens)
 	if c.problem != nil {

@@ -37,7 +37,7 @@ func newScanner(name, text string) *scanner {
 func (s *scanner) token() Token {
 	rest := s.text[s.at.Offset:]
 	if n := whiteSpace(rest); n > 0 {
-		s.at.Advance(rest[:n])
+		s.advance(rest[:n])
 		rest = rest[n:]
 	}
 	if rest == "" {
@@ -48,8 +48,19 @@ func (s *scanner) token() Token {
 	if kind == Ident && (t.Value == "notin" || t.Value == "include") {
 		t.Type = Keyword
 	}
-	s.at.Advance(t.Value)
+	s.advance(t.Value)
 	return t
+}
+
+// advance is [lexer.Position.Advance] in one pass, which is much faster on short tokens.
+func (s *scanner) advance(text string) {
+	s.at.Offset += len(text)
+	for _, c := range text {
+		s.at.Column++
+		if c == '\n' {
+			s.at.Line, s.at.Column = s.at.Line+1, 1
+		}
+	}
 }
 
 // whiteSpace returns the number of bytes of white space that a text begins with. Text pasted

@@ -1,12 +1,16 @@
 package syntax
 
-import "iter"
+import (
+	"iter"
+	"strings"
+)
 
 // ScanComments returns the comments of a text without storing its other tokens.
 func ScanComments(name, text string) []Token {
 	var list []Token
 	s := newScanner(name, text)
-	for t := s.token(); !t.EOF(); t = s.token() {
+	last := max(strings.LastIndex(text, "//"), strings.LastIndex(text, "/*")) // no comment begins later
+	for t := s.token(); !t.EOF() && t.Pos.Offset <= last; t = s.token() {
 		if t.Type == Comment {
 			list = append(list, t)
 		}
@@ -18,7 +22,7 @@ func ScanComments(name, text string) []Token {
 // have no comments, and each clause and its tree are valid only until the next is yielded.
 func ScanClauses(name, text string) iter.Seq[*Clause] {
 	return func(yield func(*Clause) bool) {
-		window := &File{Name: name, Text: text}
+		window, clause := &File{Name: name, Text: text}, new(Clause)
 		for s := newScanner(name, text); ; {
 			t := s.token()
 			ended := t.Value == ";"
@@ -29,7 +33,7 @@ func ScanClauses(name, text string) iter.Seq[*Clause] {
 				continue
 			}
 			n := len(window.Tokens)
-			if n == 0 || !yield(newClause(window, 0, n, t, ended)) {
+			if n == 0 || !yield(clause.set(window, 0, n, t, ended)) {
 				return
 			}
 			window.Tokens = window.Tokens[:0]

@@ -28,7 +28,7 @@ func TestParseFactAgreesWithGrammar(t *testing.T) {
 	var try func(args string, depth int)
 	try = func(args string, depth int) {
 		list, end := scan("x", "may("+args+")@2")
-		if got := parseFact(list); got != nil {
+		if got := (&Clause{Tokens: list, Ended: true}).parseFact(); got != nil {
 			accepted++
 			if want, err := parseTokens(list, end.Pos); err != nil || !reflect.DeepEqual(got, want) {
 				t.Errorf("%s: the trees differ (%v)", args, err)

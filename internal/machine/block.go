@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"errors"
 	"slices"
 
 	"molly/datalog"
@@ -116,6 +117,18 @@ const (
 // Effort measures the machine's work so far, in evaluated rules and premises. It includes the operations
 // whose time grows with the size of a set.
 func (m *Machine) Effort() int { return m.effort + m.setWork/premiseWork }
+
+// ErrLongStep ends a step that has exceeded [Stepper.MaxEffort].
+var ErrLongStep = errors.New("a step takes too much work")
+
+// effortChecks is the number of premises between two calls of checkEffort. It is a power of two.
+const effortChecks = 1024
+
+func (m *Machine) checkEffort() {
+	if m.lastEffort > 0 && m.Effort() > m.lastEffort {
+		m.fail(ErrLongStep)
+	}
+}
 
 // ID identifies a set among those of its machine. The empty set has the ID 0.
 func (s *Set) ID() int32 { return int32(s.key()) }

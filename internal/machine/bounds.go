@@ -167,8 +167,8 @@ func (m *Machine) closeBounds(given bounded, strata []stratum, b Bounds, g *Goal
 		if t.choice != nil {
 			d.may[t.Relations[0]] = d.may[t.choice.options]
 		}
-		m.close(t, d.must, func(r *rule) *Set { return m.deriveBound(r, d, false, b.ceiling) })
-		m.close(t, d.may, func(r *rule) *Set { return m.deriveBound(r, d, true, b.ceiling) })
+		m.closeNaively(t, d.must, func(r *rule) *Set { return m.deriveBound(r, d, false, b.ceiling) })
+		m.closeNaively(t, d.may, func(r *rule) *Set { return m.deriveBound(r, d, true, b.ceiling) })
 		for _, id := range t.Relations {
 			m.clip(d, id, b, g)
 			if m.Program.Relations[id].Purpose == datalog.GroupHelper {

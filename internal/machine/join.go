@@ -74,6 +74,9 @@ type join struct {
 	db, absent database
 	env        []value
 	cells      []value
+	// changed, if set, is the premise that reads delta instead of its relation.
+	changed *premise
+	delta   *Set
 	// problem is set if an expression of the current binding has no value. The expression is then unbound, and
 	// cannot make a premise false.
 	problem string
@@ -92,6 +95,9 @@ func (m *Machine) newJoin(r *rule, db, absent database, how mode) join {
 // run evaluates the premises from the i-th on.
 func (j *join) run(i int) {
 	j.machine.effort++
+	if j.machine.effort&(effortChecks-1) == 0 {
+		j.machine.checkEffort()
+	}
 	if i == len(j.rule.body) {
 		j.emit()
 		return
@@ -127,8 +133,12 @@ func (j *join) emit() {
 		j.cells = j.cells[:start]
 		j.machine.fail(fmt.Errorf("%s in the rule at %s", j.problem, j.rule.Pos.Short()))
 	} else if len(j.cells) > maxRows*len(j.rule.result) {
-		j.machine.fail(fmt.Errorf("the rule at %s derives too many tuples in one step", j.rule.Pos.Short()))
+		j.machine.fail(j.rule.tooManyTuples())
 	}
+}
+
+func (r *rule) tooManyTuples() error {
+	return fmt.Errorf("the rule at %s derives too many tuples in one step", r.Pos.Short())
 }
 
 // match joins an atom, or tests a negated one.
@@ -175,6 +185,9 @@ type binding struct {
 // scan continues with the variables of an atom bound to each row that matches a pattern.
 func (j *join) scan(p *premise, pattern []value, i int) (held bool) {
 	s := j.db[p.relation]
+	if p == j.changed {
+		s = j.delta
+	}
 	n := j.machine.nextMatch(s, 0, pattern)
 	if n == s.Len() {
 		return false
@@ -331,29 +344,17 @@ func (m *Machine) fire(r *rule, result *Set) *Set {
 	if result == nil {
 		return nil
 	}
-	m.fired.add(r.clause)
-	if !m.used[r.id] {
-		m.used[r.id] = true
-		m.usedRules++
-	}
+	m.noteUse(r)
 	if r.aggregates {
 		return m.aggregate(r, result)
 	}
 	return result
 }
 
-// close adds the least fixpoint of a stratum to a database. step returns the result of a rule.
-func (m *Machine) close(t *stratum, db database, step func(*rule) *Set) {
-	const maxRounds = 2000
-	for round, grew := 0, true; grew && m.err == nil; round++ {
-		grew = false
-		for _, r := range t.rules {
-			before := db[r.head]
-			db[r.head] = m.Union(before, step(r))
-			grew = grew || (t.Recursive && db[r.head] != before)
-			if round == maxRounds {
-				m.fail(fmt.Errorf("the recursion at %s does not end", r.Pos.Short()))
-			}
-		}
+func (m *Machine) noteUse(r *rule) {
+	m.fired.add(r.clause)
+	if !m.used[r.id] {
+		m.used[r.id] = true
+		m.usedRules++
 	}
 }

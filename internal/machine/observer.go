@@ -228,7 +228,7 @@ func (o *Observer) round() {
 		db[r.head] = m.Union(db[r.head], o.ghosts[r.head])
 	}
 	for i := range m.observer.strata {
-		m.close(&m.observer.strata[i], db, o.derive)
+		m.closeNaively(&m.observer.strata[i], db, o.derive)
 	}
 	clear(o.ghosts)
 	for _, r := range m.observer.next {

@@ -260,7 +260,16 @@ func (m *Machine) merge(s, t *Set) *Set {
 	if s.size < t.size {
 		s, t = t, s
 	}
-	cells, copied := m.sortedCells[:0], 0
+	m.sortedCells = m.mergeInto(m.sortedCells[:0], s, t)
+	if len(m.sortedCells) == len(s.cells) {
+		return s
+	}
+	return m.sortedSet(s.arity, m.sortedCells)
+}
+
+// mergeInto writes the sorted rows of two nonempty sets to an empty buffer. It is fastest if t is the smaller.
+func (m *Machine) mergeInto(cells []value, s, t *Set) []value {
+	copied := 0
 	for k := range t.size {
 		i := s.seek(copied, t.row(k))
 		cells = append(cells, s.cells[copied*s.arity:i*s.arity]...)
@@ -269,12 +278,9 @@ func (m *Machine) merge(s, t *Set) *Set {
 		}
 		copied = i
 	}
-	m.sortedCells = append(cells, s.cells[copied*s.arity:]...)
-	m.setWork += len(m.sortedCells) + seekWork*t.size
-	if len(m.sortedCells) == len(s.cells) {
-		return s
-	}
-	return m.sortedSet(s.arity, m.sortedCells)
+	cells = append(cells, s.cells[copied*s.arity:]...)
+	m.setWork += len(cells) + seekWork*t.size
+	return cells
 }
 
 // concatenate returns the union of nonempty sets that each belong to a different node. It reorders

@@ -14,6 +14,9 @@ import (
 type Stepper struct {
 	// Result is that of the latest step. Only decide may change it.
 	Result
+	// MaxEffort, unless it is 0, limits the [Machine.Effort] of one step.
+	MaxEffort int
+
 	machine *Machine
 	phase   *Phase
 
@@ -43,6 +46,9 @@ func (m *Machine) NewStepper(phase *Phase) *Stepper {
 func (s *Stepper) Apply(given []*Set, decide func(inputs []datalog.RelID) bool) error {
 	m, layers := s.machine, s.phase.layers
 	m.effort += (len(given) + len(layers)) / 16
+	if s.MaxEffort > 0 {
+		m.lastEffort = m.Effort() + s.MaxEffort
+	}
 	for id, set := range given {
 		if set != s.given[id] {
 			s.give(datalog.RelID(id), set)
@@ -60,8 +66,11 @@ func (s *Stepper) Apply(given []*Set, decide func(inputs []datalog.RelID) bool) 
 		}
 		s.staleLayers[i] = l.decisions != nil // the same options can get another answer
 	}
+	m.lastEffort = 0
 	if m.err != nil { // a partial result must not be reused
+		limit := s.MaxEffort
 		*s = *m.NewStepper(s.phase)
+		s.MaxEffort = limit
 	}
 	return m.finish()
 }

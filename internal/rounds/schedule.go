@@ -36,10 +36,16 @@ func (e *Engine) factsAt(time int) []given {
 func (e *Engine) factsOf(node, time int) given {
 	p := e.Program
 	var list []datalog.Fact
-	for i, f := range slices.Concat(p.Facts, p.Lasting) {
-		holds := f.Time == time || (i >= len(p.Facts) && f.Time < time)
-		visible := e.nodeOf(f.Args[0]) == node || p.Relations[f.Relation].Purpose == datalog.RoleHelper
-		if holds && visible {
+	visible := func(f datalog.Fact) bool {
+		return e.nodeOf(f.Args[0]) == node || p.Relations[f.Relation].Purpose == datalog.RoleHelper
+	}
+	for _, f := range p.Facts {
+		if f.Time == time && visible(f) {
+			list = append(list, f)
+		}
+	}
+	for _, f := range p.Lasting {
+		if f.Time <= time && visible(f) {
 			list = append(list, f)
 		}
 	}

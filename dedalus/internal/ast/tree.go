@@ -207,12 +207,3 @@ type Count struct {
 	// premises bind their own variables. The count then acts like a positive atom.
 	Binds bool
 }
-
-// Row is the compact form of a fact that has only literals and a single time.
-type Row struct {
-	Span   // the position of the name
-	Name   string
-	Values []datalog.Value
-	Time   int
-	TimeAt Span
-}

@@ -41,7 +41,11 @@ func Collect(u *unit.Unit) {
 		})
 		for _, fact := range c.Rows {
 			r := get(fact.Name)
-			r.Defs = append(r.Defs, unit.Use{Span: fact.Span, Columns: len(fact.Values)})
+			if len(r.Defs) == 0 {
+				r.Defs = append(r.Defs, unit.Use{Span: fact.Span(), Columns: len(fact.Values)})
+			} else {
+				r.Rows = append(r.Rows, fact)
+			}
 		}
 	}
 }

@@ -199,7 +199,7 @@ func headColumn(u *unit.Unit, c *ast.Clause, i int, col ast.Column) {
 func rowTimes(u *unit.Unit, rows []*ast.Row) {
 	for _, r := range rows {
 		if r.Time > 1 { // every run reaches time 1, so it needs no warning
-			u.Times = append(u.Times, unit.Timed{Span: r.TimeAt, Time: r.Time, Consequence: factUnreached, Line: u.Line(r.TimeAt.Pos)})
+			u.Times = append(u.Times, unit.Timed{Span: r.TimeAt(), Time: r.Time, Consequence: factUnreached, Line: u.Line(r.TimeAt().Pos)})
 		}
 	}
 }

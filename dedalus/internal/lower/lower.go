@@ -21,6 +21,14 @@ func Clauses(u *unit.Unit) (*datalog.Program, []ClauseRef) {
 		}
 		p.Relations = append(p.Relations, datalog.Relation{Name: r.Name, Types: types})
 	}
+	facts := 0
+	for _, c := range u.Clauses {
+		facts += len(c.Rows)
+		if c.Fact {
+			facts++
+		}
+	}
+	p.Facts = slices.Grow(p.Facts, facts)
 	var order []ClauseRef
 	for _, c := range u.Clauses {
 		if u.Canceled() {
@@ -29,6 +37,7 @@ func Clauses(u *unit.Unit) (*datalog.Program, []ClauseRef) {
 		order = append(order, lowerClause(u, p, c))
 		order = lowerRows(u, p, c.Rows, order)
 	}
+	p.Facts = slices.Clip(p.Facts) // copies of the program append to it
 	p.Strata, _ = datalog.Stratify(len(p.Relations), p.Dependencies())
 	for name, id := range map[string]*datalog.RelID{
 		ast.CrashName: &p.Crash, ast.BootName: &p.Boot, ast.OutageName: &p.Outage, ast.MemberName: &p.Member, ast.NowName: &p.Now,
@@ -150,7 +159,7 @@ func lowerTerm(e *ast.Expr, numbers map[string]datalog.VarID) datalog.Term {
 type ClauseRef struct {
 	Kind  clauseKind
 	Index int
-	Count int // number of facts, for a time range
+	Count int // number of facts, for a time range or for rows
 }
 
 // clauseKind selects the list of the datalog.Program that an index refers to.
@@ -179,14 +188,17 @@ const (
 	factClause
 	LastingClause
 	InputClause
+	RowClauses // a sequence of facts
 )
 
-// lowerRows adds compactly stored facts to the program and appends their references to order.
+// lowerRows adds compactly stored facts to the program and appends their reference to order.
 func lowerRows(u *unit.Unit, p *datalog.Program, rows []*ast.Row, order []ClauseRef) []ClauseRef {
-	p.Facts, order = slices.Grow(p.Facts, len(rows)), slices.Grow(order, len(rows))
+	if len(rows) == 0 {
+		return order
+	}
+	order = append(order, ClauseRef{Kind: RowClauses, Index: len(p.Facts), Count: len(rows)})
 	for _, r := range rows {
-		order = append(order, ClauseRef{Kind: factClause, Index: len(p.Facts), Count: 1})
-		fact := datalog.Fact{Relation: u.ByName[r.Name].ID, Args: r.Values, Time: r.Time, Pos: r.Pos}
+		fact := datalog.Fact{Relation: u.ByName[r.Name].ID, Args: r.Values, Time: r.Time, Pos: r.Span().Pos}
 		p.Facts = append(p.Facts, fact)
 	}
 	return order

@@ -19,6 +19,9 @@ func (r *Relation) Rename(name string) (edits []ast.Edit) {
 	for _, u := range r.Uses() {
 		edits = append(edits, u.Replace(name))
 	}
+	for _, row := range r.Rows {
+		edits = append(edits, row.Span().Replace(name))
+	}
 	return edits
 }
 
@@ -182,10 +185,10 @@ func (u *Unit) ExpandRows(of func(relation string) bool) {
 				c.Rows = append(c.Rows, r)
 				continue
 			}
-			c = &ast.Clause{Span: r.Span, Name: r.Name, Fact: true}
-			c.When = ast.TimeSuffix{Span: r.TimeAt, Word: strconv.Itoa(r.Time), Time: r.Time}
+			c = &ast.Clause{Span: r.Span(), Name: r.Name, Fact: true}
+			c.When = ast.TimeSuffix{Span: r.TimeAt(), Word: strconv.Itoa(r.Time), Time: r.Time}
 			for _, v := range r.Values {
-				c.Cols = append(c.Cols, ast.Column{Expr: r.Constant(v)})
+				c.Cols = append(c.Cols, ast.Column{Expr: r.Span().Constant(v)})
 			}
 			list = append(list, c)
 		}

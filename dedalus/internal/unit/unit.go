@@ -78,10 +78,11 @@ type Relation struct {
 	Name    string
 	ID      datalog.RelID
 	Columns int
-	First   ast.Span  // the use that determined the arity
-	Defs    []Use     // facts and heads
-	Reads   []Use     // uses as a premise
-	Types   []TypeVar // a type variable for each column
+	First   ast.Span   // the use that determined the arity
+	Defs    []Use      // facts and heads, except for Rows
+	Rows    []*ast.Row // the facts in compact form; each resembles one in Defs, so checks can skip it
+	Reads   []Use      // uses as a premise
+	Types   []TypeVar  // a type variable for each column
 }
 
 // Use is an occurrence of a relation.

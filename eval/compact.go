@@ -1,0 +1,215 @@
+package eval
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/census"
+)
+
+// A compact run records only what the output of a run needs, so the order of its tuples and the identity of
+// its facts are free. It uses that freedom in three ways:
+//
+//   - A round takes over the tables that it would only compute again (reuse.go).
+//   - The rule p(X)@next :- p(X) passes its table on, and later rules append to it.
+//   - A join begins with its smallest table, so that a few new tuples do not scan a large one.
+
+// RunCompact is like [Evaluator.Run], but its cost depends on the relations that change, and not on
+// those that stay the same. The result has the same tuples, messages and overflows, and the first
+// occurrence of each tuple of never has its firings. It explains nothing else: other facts lack their
+// derivations, and before EOT one FactID can stand for a tuple at many times, of which [Lineage.Time]
+// returns the first.
+func (e *Evaluator) RunCompact(ctx context.Context, spec failure.Spec, s failure.Scenario) (*Run, error) {
+	census.Runs.Add(1)
+	spec, err := e.checkScenario(spec, s)
+	if err != nil {
+		return nil, err
+	}
+	if err := context.Cause(ctx); err != nil {
+		return nil, err
+	}
+	own, c := e.compact()
+	m := newMachine(ctx, own, spec.EOT, circuit.New())
+	m.constant, m.compact = true, c
+	m.slots = make([]valueID, max(len(m.slots), c.slots))
+	m.setScenario(spec, s)
+	m.useAsync(spec)
+	if err := m.run(); err != nil {
+		return nil, err
+	}
+	m.separateLastRound()
+	return m.result(spec, s), nil
+}
+
+// separateLastRound gives the tuples at EOT facts of their own.
+func (m *machine) separateLastRound() {
+	for relation := range m.program.Relations {
+		t := m.table(relation, m.eot)
+		older := func(id FactID) bool { return m.facts[id].table != t.number }
+		if !slices.ContainsFunc(t.ids, older) {
+			continue
+		}
+		t.ids = slices.Clone(t.ids)
+		for local, id := range t.ids {
+			if older(id) {
+				t.ids[local] = m.newFact(t, local)
+			}
+		}
+	}
+}
+
+// compaction is the additional state of a compact run.
+type compaction struct {
+	rules  []compactRule // by rule ID
+	strata []memo        // for the recursive rules of each stratum
+	// These are for the base facts that recur in every round.
+	lasting, builtins memo
+	starts            []int // the times at which lasting facts begin, sorted
+
+	slots      int      // the most variables of a plan
+	key        []FactID // scratch space
+	written    []int    // by stable relation: the size of its table before the base facts and deductive rules of this round
+	unrecorded int      // the firings that have left no record
+}
+
+type compactRule struct {
+	memo
+	persists bool    // the rule is p(X)@next :- p(X)
+	plans    []*plan // by positive atom: the join that begins with it
+}
+
+// compact returns a copy of e with the indexes that the plans of a compact run need, and the run's first state.
+func (e *Evaluator) compact() (*Evaluator, *compaction) {
+	own := *e
+	own.indexes = make([][][]int, len(e.indexes))
+	for relation, list := range e.indexes {
+		own.indexes[relation] = slices.Clip(list)
+	}
+	c := &compaction{written: make([]int, len(e.program.Relations))}
+	for _, r := range e.rules {
+		planned := *r // planning changes it
+		cr := compactRule{memo: memoOf(r), persists: r.persists()}
+		for _, literal := range r.positives {
+			p := (&compiler{&own}).plan(&planned, literal, nil)
+			p.rule = r
+			cr.plans = append(cr.plans, p)
+		}
+		c.rules, c.slots = append(c.rules, cr), max(c.slots, planned.slots)
+	}
+	for _, s := range e.strata {
+		c.strata = append(c.strata, memoOf(s.loop...))
+	}
+	for _, l := range e.lasting {
+		c.lasting.writes(datalog.RelID(l.relation))
+		c.starts = append(c.starts, l.from)
+	}
+	slices.Sort(c.starts)
+	for _, id := range []datalog.RelID{e.program.Boot, e.program.Member, e.program.Now} {
+		c.builtins.writes(id)
+	}
+	// A table can be passed on only while that of the next round is empty.
+	rank := func(r *rule) int {
+		if c.rules[r.ID].persists {
+			return 0
+		}
+		return 1
+	}
+	own.inductive = slices.Clone(e.inductive)
+	slices.SortStableFunc(own.inductive, func(a, b *rule) int { return cmp.Compare(rank(a), rank(b)) })
+	return &own, c
+}
+
+// persists reports whether a rule carries all tuples of its head to the next round, and does nothing else.
+func (r *rule) persists() bool {
+	if r.Timing != datalog.Inductive || r.aggregates || r.Aborts || len(r.Body) != 1 || len(r.positives) != 1 {
+		return false
+	}
+	atom := &r.Body[0].Atom
+	same := func(h datalog.HeadTerm, t datalog.Term) bool {
+		return h.Term.Kind == datalog.Variable && t.Kind == datalog.Variable && h.Term.Var == t.Var
+	}
+	seen := map[datalog.VarID]bool{}
+	for _, t := range atom.Args {
+		seen[t.Var] = true
+	}
+	return atom.Relation == r.Head.Relation && atom.At == 0 && slices.EqualFunc(r.Head.Args, atom.Args, same) &&
+		len(seen) == len(atom.Args)
+}
+
+// receiveCompact is [machine.receive] for a compact run. The facts that recur come first, so that the others
+// do not change their arguments.
+func (m *machine) receiveCompact() {
+	c := m.compact
+	for _, id := range m.program.Stable {
+		c.written[id] = m.table(int(id), m.now).n
+	}
+	begun, _ := slices.BinarySearch(c.starts, m.now+1)
+	m.reuse(&c.lasting, m.now, begun, m.receiveLasting)
+	epoch := 0
+	if m.now == 1 || m.outages || m.program.Now != datalog.NoRelation { // boot or now can differ from the round before
+		epoch = m.now
+	}
+	m.reuse(&c.builtins, m.now, epoch, m.receiveBuiltins)
+	m.receiveFacts()
+	m.receiveInputs()
+}
+
+// deriveCompact is [machine.derive] for a compact run.
+func (m *machine) deriveCompact(r *rule) {
+	cr, head := &m.compact.rules[r.ID], int(r.Head.Relation)
+	evaluate := func() { m.evaluate(r, m.cheapestPlan(r)) }
+	someDown := slices.Contains(m.downNow, circuit.True) || slices.Contains(m.downNext, circuit.True)
+	switch {
+	case r.Timing == datalog.Asynchronous: // each round has its own messages and faults
+		evaluate()
+	case r.Timing == datalog.Deductive:
+		m.reuse(&cr.memo, m.now, 0, evaluate)
+	case cr.persists && !someDown && m.table(head, m.next).n == 0:
+		m.table(head, m.next).borrow(m.share(head, m.now))
+	default:
+		m.reuse(&cr.memo, m.next, 0, evaluate)
+	}
+}
+
+// lopsided is the factor by which a table must be smaller than the first of a rule's plan to replace it.
+// The order of the source is often deliberate, and sizes say nothing about the later steps of a join.
+const lopsided = 16
+
+// cheapestPlan returns the rule's usual plan, or the one that begins with a much smaller table.
+func (m *machine) cheapestPlan(r *rule) *plan {
+	size := func(relation, at int) int {
+		if t := m.tableFor(relation, at); t != nil {
+			return t.n
+		}
+		return 0
+	}
+	first := slices.IndexFunc(r.plan.steps, func(s step) bool { return s.kind == matchStep })
+	if first < 0 {
+		return r.plan
+	}
+	s := &r.plan.steps[first]
+	if slices.ContainsFunc(s.key, func(k keyPart) bool { return k.column > 0 }) { // a lookup, and not a scan of a node's tuples
+		return r.plan
+	}
+	best, least := r.plan, size(s.relation, s.at)/lopsided
+	for i, literal := range r.positives {
+		atom := &r.Body[literal].Atom
+		if n := size(int(atom.Relation), atom.At); n < least && (n == 0 || narrows(atom, s)) {
+			best, least = m.compact.rules[r.ID].plans[i], n
+		}
+	}
+	return best
+}
+
+// narrows reports whether an atom has a variable, apart from the location, that a join step binds. The step
+// becomes a lookup if the atom precedes it.
+func narrows(atom *datalog.Atom, s *step) bool {
+	return slices.ContainsFunc(s.binds, func(b columnSlot) bool {
+		isBound := func(t datalog.Term) bool { return t.Kind == datalog.Variable && int(t.Var) == b.slot }
+		return b.column > 0 && slices.ContainsFunc(atom.Args, isBound)
+	})
+}
