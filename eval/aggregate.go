@@ -12,7 +12,7 @@ import (
 // non-aggregate columns. The result depends on which bindings hold, so a group has one row for each
 // possible value:
 //
-//	count   a sequential counter (Sinz, 2005) over the distinct values: exactly k occur
+//	count   exactly k of the distinct values occur (counter.go)
 //	min     this value occurs and no smaller one does; max likewise
 //	sum     the reachable sums, computed binding by binding
 //
@@ -211,21 +211,16 @@ func (m *machine) distinct(members []member, column int) []choice {
 // counts lists the possible counts. atLeast[j] is the condition that at least j of the uncertain
 // values occur.
 func (m *machine) counts(distinct []choice) []choice {
-	certain := 0
-	atLeast := []circuit.Lit{circuit.True}
+	var uncertain []circuit.Lit
 	for _, d := range distinct {
-		if d.lit == circuit.True {
-			certain++
-			continue
+		if d.lit != circuit.True {
+			uncertain = append(uncertain, d.lit)
 		}
-		atLeast = append(atLeast, circuit.False)
-		for j := len(atLeast) - 1; j > 0; j-- {
-			atLeast[j] = m.circuit.Or(atLeast[j], m.circuit.And(atLeast[j-1], d.lit))
-		}
-		m.tick(len(atLeast))
-		if m.err != nil {
-			return nil
-		}
+	}
+	certain := len(distinct) - len(uncertain)
+	atLeast := append([]circuit.Lit{circuit.True}, m.unaryCount(uncertain, longestCounter)...)
+	if m.err != nil {
+		return nil
 	}
 	var out []choice
 	for j := range atLeast {

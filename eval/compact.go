@@ -33,7 +33,8 @@ func (e *Evaluator) RunCompact(ctx context.Context, spec failure.Spec, s failure
 		return nil, err
 	}
 	own, c := e.compact()
-	m := newMachine(ctx, own, spec.EOT, circuit.New())
+	m := machineWithoutTables(ctx, own, spec.EOT, circuit.New())
+	m.sparse = make([]*table, (spec.EOT+1)*len(e.program.Relations))
 	m.constant, m.compact = true, c
 	m.slots = make([]valueID, max(len(m.slots), c.slots))
 	m.setScenario(spec, s)
@@ -45,9 +46,21 @@ func (e *Evaluator) RunCompact(ctx context.Context, spec failure.Spec, s failure
 	return m.result(spec, s), nil
 }
 
+// Fired returns the number of rule firings of a run. For a compact run, it includes those that have no record
+// or were spared.
+func (r *Run) Fired() int { return r.machine.fired() }
+
+func (m *machine) fired() int {
+	if m.compact == nil {
+		return len(m.firings)
+	}
+	return len(m.firings) + m.compact.unrecorded + m.compact.spared
+}
+
 // separateLastRound gives the tuples at EOT facts of their own.
 func (m *machine) separateLastRound() {
 	for relation := range m.program.Relations {
+		m.table(relation, 0) // no earlier round has created it if EOT is 1
 		t := m.table(relation, m.eot)
 		older := func(id FactID) bool { return m.facts[id].table != t.number }
 		if !slices.ContainsFunc(t.ids, older) {
@@ -74,6 +87,7 @@ type compaction struct {
 	key        []FactID // scratch space
 	written    []int    // by stable relation: the size of its table before the base facts and deductive rules of this round
 	unrecorded int      // the firings that have left no record
+	spared     int      // the firings that sharing has made unnecessary
 }
 
 type compactRule struct {
@@ -170,6 +184,7 @@ func (m *machine) deriveCompact(r *rule) {
 		m.reuse(&cr.memo, m.now, 0, evaluate)
 	case cr.persists && !someDown && m.table(head, m.next).n == 0:
 		m.table(head, m.next).borrow(m.share(head, m.now))
+		m.compact.spared += m.table(head, m.now).n
 	default:
 		m.reuse(&cr.memo, m.next, 0, evaluate)
 	}

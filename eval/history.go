@@ -64,6 +64,15 @@ func (h *History) add(times []int) {
 	}
 }
 
+// Kept returns the number of facts with which a relation begins at a time because it has taken over the whole
+// table of the previous round, or else 0. Only a compact run does so with tables that can change.
+func (r *Run) Kept(relation datalog.RelID, time int) int {
+	if before := r.tableAt(relation, time-1); time > 1 && r.tableAt(relation, time).extends(before) {
+		return before.n
+	}
+	return 0
+}
+
 // Changes returns the tuples that a relation gained and lost since the previous time, sorted.
 func (r *Run) Changes(relation datalog.RelID, time int) (added, gone [][]datalog.Value) {
 	before, now := r.tableAt(relation, time-1), r.tableAt(relation, time)

@@ -72,8 +72,10 @@ func (l *Lineage) Largest() []RelationSize {
 			source = r
 		}
 		sizes[source].Name = name
-		for i := int(r); i < len(l.tables); i += len(sizes) {
-			sizes[source].Facts += l.tables[i].n
+		for i := int(r); i < len(l.tables)+len(l.sparse); i += len(sizes) {
+			if l.sparse == nil || l.sparse[i] != nil { // a run that has failed lacks its later tables
+				sizes[source].Facts += l.numbered(i).n
+			}
 		}
 	}
 	slices.SortStableFunc(sizes, func(a, b RelationSize) int { return cmp.Compare(b.Facts, a.Facts) })

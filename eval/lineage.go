@@ -24,7 +24,8 @@ type Lineage struct {
 	eot    int
 	values *values
 
-	tables         []table // indexed by time, then relation; time 0 holds crash and outage
+	tables         []table  // indexed by time, then relation; time 0 holds crash and outage
+	sparse         []*table // replaces tables in a compact run
 	facts          []factRecord
 	firings        []firingRecord
 	premises       []FactID // the premises of all firings, concatenated; see firingRecord
@@ -95,7 +96,7 @@ type lostRecord struct {
 }
 
 func (l *Lineage) table(relation, time int) *table {
-	return &l.tables[time*len(l.program.Relations)+relation]
+	return l.numbered(time*len(l.program.Relations) + relation)
 }
 
 // EOT returns the end of time: the last round that was evaluated.
@@ -130,7 +131,7 @@ func (l *Lineage) Fact(f FactID) datalog.Fact {
 
 func (l *Lineage) row(f FactID) []valueID {
 	r := &l.facts[f]
-	return l.tables[r.table].row(int(r.local))
+	return l.numbered(int(r.table)).row(int(r.local))
 }
 
 func (l *Lineage) decode(row []valueID) []datalog.Value {

@@ -21,6 +21,7 @@ type memo struct {
 
 	key    []FactID // the versions of the arguments; nil before the first application
 	result []table  // by head
+	fired  int      // the number of its firings
 }
 
 func memoOf(rules ...*rule) (o memo) {
@@ -51,11 +52,14 @@ func (m *machine) reuse(o *memo, time, epoch int, compute func()) {
 		for i, head := range o.heads {
 			m.table(head, time).borrow(o.result[i])
 		}
+		m.compact.spared += o.fired
 		return
 	}
 	o.key = append(o.key[:0], key...)
 	facts, unchanged := len(m.facts), true
+	fired := m.fired()
 	compute()
+	o.fired = m.fired() - fired
 	for i, head := range o.heads {
 		t := m.table(head, time)
 		switch {

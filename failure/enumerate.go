@@ -160,16 +160,21 @@ func (s Spec) Faults(nodes []string) []Fault {
 			}
 		}
 	}
-	if s.Crashes > 0 {
-		for t := 1; t <= s.LastCrash(); t++ {
-			for _, n := range nodes {
-				if !s.Crashable.Has(n) {
-					continue
-				}
-				list = append(list, CrashAt(n, t))
-				for u := t + 1; u <= s.EFF && s.Restarts > 0; u++ {
-					list = append(list, OutageOf(n, t, u))
-				}
+	list = append(list, s.NodeFaults(nodes)...)
+	slices.SortFunc(list, Fault.Compare)
+	return list
+}
+
+// NodeFaults lists the admissible crashes and outages, sorted. Unlike [Spec.Faults], it is linear in the nodes.
+func (s Spec) NodeFaults(nodes []string) (list []Fault) {
+	for t := 1; t <= s.LastCrash() && s.Crashes > 0; t++ {
+		for _, n := range nodes {
+			if !s.Crashable.Has(n) {
+				continue
+			}
+			list = append(list, CrashAt(n, t))
+			for u := t + 1; u <= s.EFF && s.Restarts > 0; u++ {
+				list = append(list, OutageOf(n, t, u))
 			}
 		}
 	}

@@ -49,7 +49,7 @@ func readTime(a *datalog.Atom, now int) int { return cmp.Or(a.At, now) }
 
 // find lists the facts of the run that match a pattern.
 func (b *builder) find(pattern datalog.Fact) []eval.FactID {
-	return matching(b.run.Lineage, pattern.Relation, pattern.Time, pattern.Args)
+	return b.matching(b.run.Lineage, pattern.Relation, pattern.Time, pattern.Args)
 }
 
 // atomAt is the pattern that an atom reads under a binding.

@@ -53,7 +53,7 @@ func (b *builder) isNode(v datalog.Value) bool {
 // actualAggregate finds the tuple that an aggregate rule derives in the run for the group of args.
 func (b *builder) actualAggregate(rule *datalog.Rule, time int, args []datalog.Value) (eval.FactID, bool) {
 	group := groupOf(rule, args)
-	for _, f := range matching(b.run.Lineage, rule.Head.Relation, headTime(rule, time), group) {
+	for _, f := range b.matching(b.run.Lineage, rule.Head.Relation, headTime(rule, time), group) {
 		for r := range b.run.RowsOf(f) {
 			if r.Rule == rule.ID && r.Time == time {
 				return f, true

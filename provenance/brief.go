@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"sort"
-	"strings"
 
 	"molly/failure"
 )
@@ -12,12 +11,11 @@ import (
 // Brief prints the result of [Graph.Reason] in roughly the given number of lines, and reports
 // whether it is complete. It prunes in stages: subtrees without a fault, then all but the shortest
 // path to each fault, then the rules on those paths. Faults that still do not fit are only listed.
-// A graph without faults is cut by depth.
+// A graph without faults is cut by depth and width.
 //
 // If affected is not nil, it selects the goals on the causal chains of the faults, and the paths prefer those.
 func (g *Graph) Brief(lines int, o TextOptions, affected func(goal *Node) bool) (text string, all bool) {
-	fits := func(t string) bool { return strings.Count(t, "\n") <= lines }
-	if text = g.Text(o); fits(text) {
+	if text, fits := g.textWithin(lines, o); fits {
 		return text, true
 	}
 	faults := g.Named()
@@ -25,40 +23,44 @@ func (g *Graph) Brief(lines int, o TextOptions, affected func(goal *Node) bool) 
 		return g.shallow(lines, o), false
 	}
 	w := g.pathsToFaults(affected)
-	if text = g.part(w.leads, nil).Text(o); fits(text) {
-		return text, false
-	}
 	path := w.shortest(faults)
-	if text = g.part(path, nil).Text(o); fits(text) {
-		return text, false
-	}
-	if text = g.part(path, path).Text(o); fits(text) {
-		return text, false
+	for _, stage := range [][2][]bool{{w.leads, nil}, {path, nil}, {path, path}} {
+		if text, fits := g.part(stage[0], stage[1]).textWithin(lines, o); fits {
+			return text, false
+		}
 	}
 	o.chains = true
-	first := func(named int) string {
+	first := func(named int) *Graph {
 		path := w.shortest(faults[:named])
-		return g.part(path, path).Text(o)
+		return g.part(path, path)
 	}
 	// The line count grows with the number of faults shown, so binary search finds the most that
 	// fit.
-	named := 1 + sort.Search(len(faults)-1, func(more int) bool { return !fits(first(more + 2)) })
-	text = first(named)
+	named := 1 + sort.Search(len(faults)-1, func(more int) bool {
+		_, fits := first(more+2).textWithin(lines, o)
+		return !fits
+	})
+	text = first(named).Text(o)
 	if rest := faults[named:]; len(rest) > 0 {
 		text += fmt.Sprintf("\nand likewise for %s\n", failure.Names(rest))
 	}
 	return text, false
 }
 
-// shallow prints the graph to the greatest depth that fits in the given number of lines.
+// shallow prints the graph to the greatest depth that fits in the given number of lines. If even one level
+// takes twice as many, it also shortens the long lists.
 func (g *Graph) shallow(lines int, o TextOptions) string {
 	deepest := o.Depth
 	o.Depth = 1
-	text := g.Text(o)
+	text, fits := g.textWithin(2*lines, o)
+	if !fits {
+		o.width = maxShown
+		text = g.Text(o)
+	}
 	for deepest == 0 || o.Depth < deepest {
 		o.Depth++
-		next := g.Text(o)
-		if strings.Count(next, "\n") > lines {
+		next, fits := g.textWithin(lines, o)
+		if !fits || o.Depth > lines { // each level takes a line, so a text that still fits has ended
 			break
 		}
 		text = next

@@ -5,11 +5,11 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/base/room"
 )
 
 // builder builds a graph breadth-first, from a queue of goals to explain.
@@ -23,18 +23,29 @@ type builder struct {
 	observerOnly []bool // by relation: no node state or message depends on it
 	graph        *Graph
 
-	goals    map[string]NodeID
+	clauses programIndex
+	tables  map[table]*tupleIndex[eval.FactID]
+
+	goals    map[goalKey]NodeID
 	queue    []NodeID
 	follow   map[NodeID]bool // Missing goals to explain even if no scenario derives them
 	expanded map[NodeID]bool
 	steps    int // total work of all failed-derivation searches
 }
 
+// goalKey identifies a goal.
+type goalKey struct {
+	relation datalog.RelID
+	time     int
+	args     string
+}
+
 func newBuilder(ctx context.Context, run *eval.Run, space *eval.Space) (*builder, error) {
 	b := &builder{
 		ctx: ctx, run: run, space: space, program: run.Program(), nodes: map[string]bool{}, observerOnly: eval.Observed(run.Program()),
-		graph: &Graph{Program: run.Program(), Spec: run.Spec, Scenario: run.Scenario, Space: space != nil},
-		goals: map[string]NodeID{}, follow: map[NodeID]bool{}, expanded: map[NodeID]bool{},
+		graph:   &Graph{Program: run.Program(), Spec: run.Spec, Scenario: run.Scenario, Space: space != nil},
+		clauses: indexProgram(run.Program()), tables: map[table]*tupleIndex[eval.FactID]{},
+		goals: map[goalKey]NodeID{}, follow: map[NodeID]bool{}, expanded: map[NodeID]bool{},
 	}
 	for _, n := range run.Nodes() {
 		b.nodes[n] = true
@@ -56,7 +67,7 @@ func (b *builder) root(g Goal) error {
 	if b.run.Skips(g.Relation, g.Time) {
 		return fmt.Errorf("%s was evaluated only at EOT, not at time %d", b.program.Relations[g.Relation].Name, g.Time)
 	}
-	found := matching(b.run.Lineage, g.Relation, g.Time, g.Args)
+	found := b.matching(b.run.Lineage, g.Relation, g.Time, g.Args)
 	for _, f := range found {
 		b.graph.Roots = append(b.graph.Roots, b.holds(f))
 	}
@@ -67,7 +78,7 @@ func (b *builder) root(g Goal) error {
 }
 
 func (b *builder) add(n Node) NodeID {
-	b.graph.Nodes = append(b.graph.Nodes, n)
+	b.graph.Nodes = append(room.For(b.graph.Nodes, 1), n)
 	return NodeID(len(b.graph.Nodes) - 1)
 }
 
@@ -105,27 +116,18 @@ func (b *builder) missing(r datalog.RelID, time int, args []datalog.Value, follo
 }
 
 func (b *builder) goal(k Kind, r datalog.RelID, time int, args []datalog.Value) NodeID {
-	var key strings.Builder
-	fmt.Fprintf(&key, "%d@%d", r, time)
-	for _, v := range args {
-		fmt.Fprintf(&key, ",%d%v", v.Type(), v)
-	}
-	if id, ok := b.goals[key.String()]; ok {
+	key := goalKey{r, time, datalog.FormatArgs(args)}
+	if id, ok := b.goals[key]; ok {
 		return id
 	}
 	id := b.add(about(k, goalOf(r, time, args)))
-	b.goals[key.String()] = id
+	b.goals[key] = id
 	b.queue = append(b.queue, id)
 	return id
 }
 
 func (b *builder) rulesOf(r datalog.RelID) []*datalog.Rule {
-	var list []*datalog.Rule
-	for i := range b.program.Rules {
-		if b.program.Rules[i].Head.Relation == r {
-			list = append(list, &b.program.Rules[i])
-		}
-	}
+	list := slices.Clip(b.clauses.rules[r])
 	if i, stable := slices.BinarySearch(b.program.Stable, r); stable && b.run.Spec.Restarts > 0 {
 		list = append(list, b.program.Rule(len(b.program.Rules)+i))
 	}
@@ -134,12 +136,12 @@ func (b *builder) rulesOf(r datalog.RelID) []*datalog.Rule {
 
 // factsOf lists the program's facts that match a pattern, at any time. A fact such as p(…)@3..,
 // which holds until the end of the run, is listed with its start time.
-func (b *builder) factsOf(r datalog.RelID, pattern []datalog.Value) []datalog.Fact {
-	var list []datalog.Fact
-	for _, f := range slices.Concat(b.program.Facts, b.program.Lasting) {
-		if f.Relation == r && matches(pattern, f.Args) {
-			list = append(list, f)
-		}
+func (b *builder) factsOf(pattern datalog.Fact) (list []datalog.Fact) {
+	for _, i := range b.clauses.facts.matching(pattern) {
+		list = append(list, b.program.Facts[i])
+	}
+	for _, i := range b.clauses.lasting.matching(pattern) {
+		list = append(list, b.program.Lasting[i])
 	}
 	return list
 }

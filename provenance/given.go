@@ -12,18 +12,10 @@ import (
 // given adds the base facts that establish a Holds goal.
 func (b *builder) given(id NodeID) {
 	n := b.graph.Nodes[id]
-	for _, f := range b.program.Facts {
-		if f.Equal(n.Fact) {
-			b.child(id, about(Given, Goal{f}))
-		}
+	for _, f := range b.statements(n.Fact) {
+		b.child(id, about(Given, Goal{f}))
 	}
-	for _, f := range b.program.Lasting {
-		if f.Relation == n.Relation && f.Time <= n.Time && matches(n.Args, f.Args) {
-			f.Time = n.Time
-			b.child(id, about(Given, Goal{f}))
-		}
-	}
-	for i := range b.program.Inputs {
+	for _, i := range b.clauses.inputs.matching(n.Fact) {
 		if f := b.input(i, n.Goal); b.run.Scenario.Has(f) {
 			supplied := about(Given, n.Goal)
 			supplied.Pos, supplied.Fault = b.program.Inputs[i].Pos, f
@@ -44,6 +36,22 @@ func (b *builder) given(id NodeID) {
 	}
 }
 
+// statements returns the facts of the program that state a tuple at its time.
+func (b *builder) statements(tuple datalog.Fact) (list []datalog.Fact) {
+	for _, i := range b.clauses.facts.matching(tuple) {
+		if f := b.program.Facts[i]; f.Time == tuple.Time {
+			list = append(list, f)
+		}
+	}
+	for _, i := range b.clauses.lasting.matching(tuple) {
+		if f := b.program.Lasting[i]; f.Time <= tuple.Time {
+			f.Time = tuple.Time
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
 // input returns the scenario entry by which the program's i-th optional input would supply the
 // goal, or the zero Fault.
 func (b *builder) input(i int, g Goal) failure.Fault {
@@ -58,8 +66,8 @@ func (b *builder) input(i int, g Goal) failure.Fault {
 // not occur, or its node is down.
 func (b *builder) notGiven(id NodeID) {
 	n := b.graph.Nodes[id]
-	offered := false
-	for i := range b.program.Inputs {
+	offered := b.statements(n.Fact) != nil
+	for _, i := range b.clauses.inputs.matching(n.Fact) {
 		f := b.input(i, n.Goal)
 		if f == (failure.Fault{}) || !slices.Contains(b.program.Inputs[i].Times, n.Time) {
 			continue
@@ -71,12 +79,6 @@ func (b *builder) notGiven(id NodeID) {
 			b.child(id, unchosen)
 			return // whether the node is also down is irrelevant
 		}
-	}
-	for _, f := range b.program.Facts {
-		offered = offered || f.Equal(n.Fact)
-	}
-	for _, f := range b.program.Lasting {
-		offered = offered || (f.Relation == n.Relation && f.Time <= n.Time && matches(n.Args, f.Args))
 	}
 	builtin := n.Relation == b.program.Member || n.Relation == b.program.Now || (n.Relation == b.program.Boot && n.Time == 1)
 	if offered || builtin {

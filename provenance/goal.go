@@ -42,15 +42,19 @@ func matching(l *eval.Lineage, r datalog.RelID, time int, pattern []datalog.Valu
 		}
 		return nil
 	}
+	all := tupleIndex[eval.FactID]{items: l.At(r, time), args: l.Args}
+	return sortedFacts(l, all.scan(pattern))
+}
+
+// sortedFacts returns some facts in the order of their tuples.
+func sortedFacts(l *eval.Lineage, facts []eval.FactID) []eval.FactID {
 	type match struct {
 		fact eval.FactID
 		args []datalog.Value
 	}
-	var found []match
-	for _, f := range l.At(r, time) {
-		if args := l.Args(f); matches(pattern, args) {
-			found = append(found, match{f, args})
-		}
+	found := make([]match, len(facts))
+	for i, f := range facts {
+		found[i] = match{f, l.Args(f)}
 	}
 	slices.SortFunc(found, func(a, b match) int { return datalog.CompareTuples(a.args, b.args) })
 	list := make([]eval.FactID, len(found))

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/base/room"
 )
 
 // Reason returns a subgraph that is one sufficient explanation of the roots. A Holds node keeps
@@ -191,7 +192,7 @@ func (c *chooser) prefer(children []NodeID, test func(*Node) bool) []NodeID {
 func (c *chooser) extract() *extraction {
 	g := c.graph
 	out := &Graph{Program: g.Program, Spec: g.Spec, Scenario: g.Scenario, Space: g.Space}
-	x := &extraction{chooser: c, out: out, number: map[NodeID]NodeID{}, wanted: map[NodeID][]NodeID{}}
+	x := &extraction{chooser: c, out: out, number: map[NodeID]NodeID{}, wanted: map[NodeID][]NodeID{}, edges: map[[2]NodeID]bool{}}
 	for _, r := range g.Roots {
 		out.Roots = append(out.Roots, x.want(r, c.kept[r]))
 	}
@@ -213,21 +214,23 @@ type extraction struct {
 	out    *Graph
 	number map[NodeID]NodeID   // old ID to new ID
 	wanted map[NodeID][]NodeID // the selected children, by old ID
+	edges  map[[2]NodeID]bool  // the pairs of a node and a child in wanted
 	queue  []NodeID
 }
 
 // want copies a node to the output graph, once, and adds children to those that the copy keeps.
 func (x *extraction) want(id NodeID, children []NodeID) NodeID {
 	have, known := x.wanted[id]
-	more := slices.Clone(have)
+	more := have
 	for _, ch := range children {
-		if !slices.Contains(more, ch) {
+		if edge := [2]NodeID{id, ch}; !x.edges[edge] {
+			x.edges[edge] = true
 			more = append(more, ch)
 		}
 	}
 	if !known {
 		x.number[id] = NodeID(len(x.out.Nodes))
-		x.out.Nodes = append(x.out.Nodes, *x.graph.Node(id))
+		x.out.Nodes = append(room.For(x.out.Nodes, 1), *x.graph.Node(id))
 	}
 	if !known || len(more) > len(have) {
 		x.wanted[id] = more

@@ -2,6 +2,7 @@ package provenance
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -14,17 +15,26 @@ import (
 // A tuple that holds at several times for the same reasons is printed once, as in p@2…5. A shared
 // goal is explained and numbered at its first occurrence, and later ones cite the number.
 func (g *Graph) Text(o TextOptions) string {
-	draft := newTextWriter(g, o, nil) // a first pass finds the goals that are cited
+	text, _ := g.textWithin(math.MaxInt, o)
+	return text
+}
+
+// textWithin is [Graph.Text], but gives up as soon as the text has more than some lines.
+func (g *Graph) textWithin(lines int, o TextOptions) (text string, fits bool) {
+	draft := newTextWriter(g, o, lines, nil) // a first pass finds the goals that are cited
 	draft.roots()
-	final := newTextWriter(g, o, draft.referred)
+	if draft.room < 0 {
+		return "", false
+	}
+	final := newTextWriter(g, o, lines, draft.referred)
 	final.roots()
-	return final.out.String()
+	return final.out.String(), true
 }
 
 func (t *textWriter) roots() {
 	for i, root := range t.graph.Roots {
 		if i > 0 {
-			t.out.WriteByte('\n')
+			t.line("", "")
 		}
 		t.goal(family{root}, "", "", "", 0)
 	}
@@ -33,6 +43,9 @@ func (t *textWriter) roots() {
 // goal prints a goal, at one or more times, and its explanation. first is the indentation of its
 // line, rest that of the lines below, and prefix precedes the tuple.
 func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
+	if t.room < 0 {
+		return
+	}
 	all := t.withPast(ids)
 	var fresh family
 	var old []int // earlier explanations that cover the other times
@@ -109,6 +122,9 @@ func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
 	if n := len(ways) - maxShown; n > 0 && parent.Kind == Missing && isPattern(parent.Args) {
 		ways = ways[:maxShown]
 		tail = append(tail, "and "+numeral.Count(n, "more such case"))
+	} else if n := t.excess(ways); n > 0 {
+		ways = ways[:t.options.width]
+		tail = append(tail, "and "+numeral.Count(n, "more failed derivation"))
 	}
 	for i, w := range ways {
 		last := i == len(ways)-1 && len(tail) == 0
@@ -131,6 +147,9 @@ func (t *textWriter) see(explanations []int) string {
 
 // node prints children of parent that differ only in time.
 func (t *textWriter) node(parent *Node, ids family, first, rest string, depth int) {
+	if t.room < 0 {
+		return
+	}
 	n := t.graph.Node(ids[0])
 	switch n.Kind {
 	case Holds, Missing:
@@ -157,23 +176,39 @@ func (t *textWriter) node(parent *Node, ids family, first, rest string, depth in
 			return
 		}
 		t.line(first, line)
-		t.below(n, premises, rest, depth)
+		t.below(n, premises, "", rest, depth)
 	case Grouped, Regrouped:
-		if ways := t.derivations(ids, nil); t.options.chains && len(ways) == 1 {
+		ways, omitted := t.derivations(ids, nil), ""
+		if t.options.chains && len(ways) == 1 {
 			t.node(n, ways[0], first, rest, depth)
 			return
 		}
+		if more := t.excess(ways); more > 0 {
+			ways, omitted = ways[:t.options.width], "and "+numeral.Count(more, "more binding")
+		}
 		t.line(first, t.heading(parent, n))
-		t.below(n, t.derivations(ids, nil), rest, depth)
+		t.below(n, ways, omitted, rest, depth)
 	default:
 		t.line(first, t.leaf(ids))
 	}
 }
 
-func (t *textWriter) below(n *Node, children []family, rest string, depth int) {
+// excess returns the number of children beyond the width of the text.
+func (t *textWriter) excess(children []family) int {
+	if t.options.width == 0 {
+		return 0
+	}
+	return max(0, len(children)-t.options.width)
+}
+
+// below prints the children of a node, and then a line about the omitted ones, unless that is empty.
+func (t *textWriter) below(n *Node, children []family, omitted, rest string, depth int) {
 	for i, c := range children {
-		last := i == len(children)-1
+		last := i == len(children)-1 && omitted == ""
 		t.node(n, c, rest+t.branch(last), rest+t.bar(last), depth)
+	}
+	if omitted != "" {
+		t.line(rest, t.branch(true)+omitted)
 	}
 }
 
@@ -199,6 +234,7 @@ func (t *textWriter) inlineFailure(n *Node, premises []family) (reason string, o
 
 func (t *textWriter) line(first, text string) {
 	t.out.WriteString(first + text + "\n")
+	t.room -= 1 + strings.Count(text, "\n")
 }
 
 func (t *textWriter) branch(last bool) string {

@@ -11,12 +11,15 @@ type TextOptions struct {
 	ASCII bool
 	// chains omits the line for a rule if only one of its premises is shown.
 	chains bool
+	// width, if not 0, limits the bindings of an aggregate and the failed derivations of a goal.
+	width int
 }
 
 type textWriter struct {
 	graph   *Graph
 	options TextOptions
 	out     strings.Builder
+	room    int // the lines that may follow; the text is incomplete if it is negative
 
 	explained map[NodeID]int // by goal: the index of its explanation
 	count     int            // the number of explanations printed so far
@@ -24,8 +27,8 @@ type textWriter struct {
 	number    map[int]int    // the printed numbers of cited explanations
 }
 
-func newTextWriter(g *Graph, o TextOptions, referred map[int]bool) *textWriter {
-	t := &textWriter{graph: g, options: o, explained: map[NodeID]int{}, referred: referred, number: map[int]int{}}
+func newTextWriter(g *Graph, o TextOptions, lines int, referred map[int]bool) *textWriter {
+	t := &textWriter{graph: g, options: o, room: lines, explained: map[NodeID]int{}, referred: referred, number: map[int]int{}}
 	if referred == nil {
 		t.referred = map[int]bool{}
 	}

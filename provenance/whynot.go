@@ -12,7 +12,7 @@ func (b *builder) whyNot(id NodeID) {
 	n := b.graph.Nodes[id]
 	var possible []eval.FactID
 	if b.space != nil {
-		possible = matching(&b.space.Lineage, n.Relation, n.Time, n.Args)
+		possible = b.matching(&b.space.Lineage, n.Relation, n.Time, n.Args)
 	}
 	b.graph.Nodes[id].Possible = len(possible) > 0
 	switch {
@@ -83,7 +83,7 @@ func (b *builder) regrouped(parent NodeID, row eval.Row) {
 func (b *builder) stated(id NodeID) {
 	const maxFacts = 3
 	n := b.graph.Nodes[id]
-	facts := b.factsOf(n.Relation, n.Args)
+	facts := b.factsOf(n.Fact)
 	for _, f := range facts[:min(maxFacts, len(facts))] {
 		stated := about(Stated, Goal{f})
 		stated.missed = b.isMissed(f)

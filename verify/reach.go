@@ -93,8 +93,8 @@ func (w *World) Owing(ctx context.Context) (*Owing, error) {
 // anyFails returns the condition that one of the selected nodes crashes or has an outage.
 func (s *search) anyFails(of func(node string) bool) circuit.Lit {
 	var some []circuit.Lit
-	for _, f := range s.options.Spec.Faults(s.options.Nodes) {
-		if f.Kind.OfNode() && of(f.Node) {
+	for _, f := range s.options.Spec.NodeFaults(s.options.Nodes) {
+		if of(f.Node) {
 			some = append(some, s.space.Circuit.Var(f))
 		}
 	}

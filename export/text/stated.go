@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/failure"
+	"molly/internal/explain/cause"
 	"molly/internal/front/render/summary"
 	"molly/verify"
 )
@@ -16,6 +17,8 @@ type Stated struct {
 	FirstLine string
 	// Finding is the counterexample that the rows of Run describe, or nil.
 	Finding *verify.Finding
+	// Cause explains Finding, if it is known. A page need not find it again.
+	Cause *cause.Cause
 	// Run describes a counterexample, or a violating run that might recover later.
 	Run []summary.Row
 	// Summary is nil for a counterexample.
@@ -25,7 +28,10 @@ type Stated struct {
 // State returns the statement of a result. why explains the first counterexample, if there is one.
 func State(s Subject, r Search, why Explained) Stated {
 	if len(r.Findings) > 0 {
-		return Stated{FirstLine: "counterexample: " + refuted(s, r), Finding: &r.Findings[0], Run: counterexampleRows(s, r, why)}
+		return Stated{
+			FirstLine: "counterexample: " + refuted(s, r), Finding: &r.Findings[0], Cause: why.Cause,
+			Run: counterexampleRows(s, r, why),
+		}
 	}
 	stated := Stated{Summary: summaryOf(s, r)}
 	stated.FirstLine = stated.Summary.FirstLine()

@@ -34,7 +34,7 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	if len(run.Scenario) > 0 {
 		x.Name, x.Tried = run.Scenario.String(), run.Scenario.Summary()
 	}
-	graph, err := view.Outcome(f.ctx, judged, f.Space, f.RerunWork)
+	graph, err := view.OutcomeWith(f.ctx, judged, f.Space, f.RerunWork, f.Stated.Cause)
 	if err != nil {
 		return x, err
 	}

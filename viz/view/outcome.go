@@ -22,6 +22,13 @@ func NoSpace(context.Context) (*eval.Space, error) { return nil, nil }
 // Outcome explains a run's violations or, if it has none, its tuples of post at EOT. The result is
 // nil if there are neither. rerunWork is as in [Subject].
 func Outcome(ctx context.Context, judged *verify.Judged, space Space, rerunWork meter.Work) (*cause.Explanation, error) {
+	return OutcomeWith(ctx, judged, space, rerunWork, nil)
+}
+
+// OutcomeWith is [Outcome], but uses a known cause if that explains the same violation. known may be nil.
+func OutcomeWith(
+	ctx context.Context, judged *verify.Judged, space Space, rerunWork meter.Work, known *cause.Cause,
+) (*cause.Explanation, error) {
 	goals := violatedGoals(judged)
 	if len(goals) == 0 {
 		return explain(ctx, provenance.Explain, judged.Run, space, achieved(judged.Run))
@@ -30,7 +37,14 @@ func Outcome(ctx context.Context, judged *verify.Judged, space Space, rerunWork 
 	if err != nil {
 		return nil, err
 	}
-	return cause.Explain(ctx, judged.Run, all, goals, rerunWork)
+	if !known.Explains(judged.Run, goals[0].Fact) {
+		return cause.Explain(ctx, judged.Run, all, goals, rerunWork)
+	}
+	graph, err := provenance.Violations(ctx, judged.Run, all, goals...)
+	if err != nil {
+		return nil, err
+	}
+	return &cause.Explanation{Graph: graph, Cause: known}, nil
 }
 
 // Before explains, in the failure-free run, the tuples that another run violates or, if it violates

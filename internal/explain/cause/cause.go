@@ -45,6 +45,17 @@ func Find(ctx context.Context, run *eval.Run, violated datalog.Fact, rerunWork m
 	return c, nil
 }
 
+// Explains reports whether c, which may be nil, can replace the result of [Find]. It cannot once its
+// context has ended, because its story then finds no more premises.
+func (c *Cause) Explains(run *eval.Run, violated datalog.Fact) bool {
+	if c == nil || c.Story.Context().Err() != nil {
+		return false
+	}
+	own := c.Story.Run
+	return own.Evaluator == run.Evaluator && own.Spec == run.Spec && slices.Equal(own.Scenario, run.Scenario) &&
+		c.Story.Violated.Equal(violated)
+}
+
 // Explanation is the graph that explains some goals. If they are violations, it also has the cause of the first.
 type Explanation struct {
 	*provenance.Graph

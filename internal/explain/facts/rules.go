@@ -145,6 +145,31 @@ func (s *Schema) Below(roots []*datalog.Rule) (rules []*datalog.Rule, events []d
 	return rules, events
 }
 
+// AnyBelow returns a test for the rules for which [Schema.Below] has a selected rule or event. Its cost is
+// that of one search, however many rules are tested.
+func (s *Schema) AnyBelow(rule func(*datalog.Rule) bool, event func(datalog.RelID) bool) func(*datalog.Rule) bool {
+	found, marked := map[*datalog.Rule]bool{}, make([]bool, len(s.Rules))
+	var add func(*datalog.Rule)
+	add = func(r *datalog.Rule) {
+		found[r] = true
+		if head := r.Head.Relation; s.IsView(head) && !marked[head] {
+			marked[head] = true
+			for _, reader := range s.readersOf[head] {
+				add(reader)
+			}
+		}
+	}
+	readsEvent := func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && s.isEvent(l.Atom.Relation) && event(l.Atom.Relation)
+	}
+	for _, r := range slices.Concat(s.Rules...) {
+		if rule(r) || slices.ContainsFunc(r.Body, readsEvent) {
+			add(r)
+		}
+	}
+	return func(r *datalog.Rule) bool { return found[r] }
+}
+
 // Deleters returns the delete rules of a stored relation.
 func (s *Schema) Deleters(relation datalog.RelID) (list []*datalog.Rule) {
 	for r, served := range s.Served {

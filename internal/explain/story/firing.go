@@ -15,7 +15,7 @@ type firing struct {
 	tuple    datalog.Fact
 	bindings []facts.Binding
 	causes   []Cause
-	below    []firing // of a recursive view: the firings that it reads
+	below    *trail // of a recursive view: the firings that it reads
 }
 
 // Firing describes the rule behind a step, or behind a view that the step reads.
@@ -41,10 +41,10 @@ func (x *Index) noteFiring(r *reads, fact datalog.Fact, bindings []facts.Binding
 	}
 	f := firing{tuple: tuple, bindings: bindings, causes: slices.Clone(r.causes)}
 	// Otherwise each tuple of a recursion would list all earlier ones.
-	if slices.ContainsFunc(r.firings, func(inner firing) bool { return inner.bindings[0].Rule == rule }) {
+	if r.firings.passes(rule) {
 		f.below, r.firings = r.firings, nil
 	}
-	r.firings = append(r.firings, f)
+	r.firings = r.firings.with(f)
 }
 
 // DeletedOn reports whether a delete rule causes a Loss, and returns its first other premise, if any.
@@ -52,7 +52,7 @@ func (x *Index) DeletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
 	if loss.Kind != Loss {
 		return premise, false
 	}
-	for _, f := range x.readsOf(loss).firings {
+	for _, f := range x.readsOf(loss).firings.list() {
 		if !x.Deletes(f.bindings[0].Rule) || !facts.Covers(loss.Tuple, f.tuple) {
 			continue
 		}
@@ -70,10 +70,10 @@ func (x *Index) DeletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
 // premises first.
 func (s *Story) Firings(step *Step) (own Firing, views []Firing) {
 	var others []firing
-	for _, f := range s.Index.readsOf(step).firings {
+	for _, f := range s.Index.readsOf(step).firings.list() {
 		if s.Index.takes(f, step) {
 			own = s.describe(f)
-			others = append(others, f.below...)
+			others = append(others, f.below.list()...)
 		} else {
 			others = append(others, f)
 		}
@@ -85,7 +85,7 @@ func (s *Story) Firings(step *Step) (own Firing, views []Firing) {
 }
 
 // Below returns the views that a recursive view reads. [Story.Firings] leaves them out.
-func (s *Story) Below(view Firing) []Firing { return s.views(view.source.below) }
+func (s *Story) Below(view Firing) []Firing { return s.views(view.source.below.list()) }
 
 func (s *Story) views(firings []firing) (list []Firing) {
 	for _, f := range firings {
@@ -143,7 +143,7 @@ func (x *Index) Tests(s *Step) (list []*facts.Guard) {
 	if !decides && !mayBeEarly {
 		return nil
 	}
-	for _, f := range x.readsOf(s).firings {
+	for _, f := range x.readsOf(s).firings.list() {
 		b := f.bindings[0]
 		if x.Constant[b.Rule.Head.Relation] && !x.takes(f, s) { // it holds in every round, so it is no reason
 			continue
@@ -184,7 +184,7 @@ func (x *Index) ruleOf(s *Step) *datalog.Rule {
 	if s.Guard != nil {
 		return s.Guard.Attempt.Rule
 	}
-	for _, f := range slices.Backward(x.readsOf(s).firings) {
+	for _, f := range slices.Backward(x.readsOf(s).firings.list()) {
 		if x.takes(f, s) {
 			return f.bindings[0].Rule
 		}

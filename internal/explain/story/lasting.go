@@ -17,7 +17,7 @@ func (b *builder) mayRecover(other failure.Scenario) bool {
 		return false
 	}
 	// The story's evaluator may derive the invariant only at EOT.
-	ev, err := eval.New(b.Program, b.Run.Evaluator.Nodes(), eval.Options{})
+	ev, err := eval.New(obligation.Only(b.Program, b.story.Violated.Fact), b.Run.Evaluator.Nodes(), eval.Options{})
 	if err != nil {
 		return true
 	}

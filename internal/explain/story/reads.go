@@ -12,7 +12,7 @@ import (
 type reads struct {
 	causes  []Cause
 	counts  []datalog.Fact // the tuples of source relations that count
-	firings []firing       // the rules of the source program that it passes through, premises first
+	firings *trail         // the rules of the source program that it passes through, premises first
 }
 
 func (r *reads) add(c Cause) {
@@ -45,11 +45,8 @@ func (r *reads) merge(other *reads, as Cause) {
 			r.counts = append(r.counts, count)
 		}
 	}
-	for _, f := range other.firings {
-		known := slices.ContainsFunc(r.firings, func(known firing) bool { return known.tuple.Equal(f.tuple) })
-		if !as.weak && !known {
-			r.firings = append(r.firings, f)
-		}
+	if !as.weak {
+		r.firings = r.firings.join(other.firings)
 	}
 }
 

@@ -31,6 +31,7 @@ func (q *inquiry) guards() (abnormal, normal []candidate) {
 // failingGuards lists the guards of the rules on which the goal depends, in the order of the source.
 func (q *inquiry) failingGuards() (list []*guard) {
 	p := q.History.Program
+	q.readers = waiver.ReadersIn(p)
 	relevant := p.Cone([]datalog.RelID{q.Goal.Relation}, nil)
 	for i := range p.Rules {
 		rule := &p.Rules[i]
@@ -74,12 +75,12 @@ func (q *inquiry) premisesOf(rule *datalog.Rule) (list []waiver.Premise) {
 		}
 		premise := waiver.PremiseOf(l)
 		isAttempt := l.Kind == datalog.Negative || slices.ContainsFunc(premise.Relax(*rule).Body, varies)
-		if isAttempt && premise.Waivable(h.Program) {
+		if isAttempt && q.readers.Waivable(premise) {
 			list = append(list, premise)
 			continue
 		}
 		for premise.Column = 1; l.Kind == datalog.Positive && premise.Column < len(l.Atom.Args); premise.Column++ {
-			if premise.Waivable(h.Program) {
+			if q.readers.Waivable(premise) {
 				list = append(list, premise)
 			}
 		}
@@ -99,11 +100,10 @@ func (q *inquiry) testsState(l datalog.Literal) bool {
 // isEvent reports whether a relation holds only on a message, an input, a restart or a periodic timer.
 func (q *inquiry) isEvent(r datalog.RelID) bool {
 	h := q.History
-	needsNone := func(rule *datalog.Rule) bool {
-		rules, events := h.Below([]*datalog.Rule{rule})
-		ticks := slices.ContainsFunc(rules, func(r *datalog.Rule) bool { return q.timerOf(r).Every > 1 })
-		return !ticks && !slices.ContainsFunc(events, h.IsMomentary)
+	if q.needsEvent == nil {
+		q.needsEvent = h.AnyBelow(func(rule *datalog.Rule) bool { return q.timerOf(rule).Every > 1 }, h.IsMomentary)
 	}
+	needsNone := func(rule *datalog.Rule) bool { return !q.needsEvent(rule) }
 	return h.IsMomentary(r) || (h.IsView(r) && !slices.ContainsFunc(h.Rules[r], needsNone))
 }
 

@@ -46,7 +46,7 @@ func (m Message) To() string { return m.Tuple.Args[0].Text() }
 func (q *inquiry) findLoop() bool {
 	run := q.History.Run
 	// The run's own evaluator may derive the invariant only at EOT.
-	ev, err := eval.New(run.Program(), run.Nodes(), eval.Options{})
+	ev, err := eval.New(obligation.Only(run.Program(), q.Goal), run.Nodes(), eval.Options{})
 	if err != nil {
 		return false
 	}

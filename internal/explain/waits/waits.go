@@ -99,6 +99,9 @@ type inquiry struct {
 	loop    *Loop
 	stuck   *rerun // without lifts
 	healthy healthyRun
+
+	readers    waiver.Readers           // set by failingGuards
+	needsEvent func(*datalog.Rule) bool // nil until isEvent needs it
 }
 
 // candidate is a possible wait, with its tests from the mildest on.

@@ -59,24 +59,23 @@ func (w Labeler) Stuck(since int) string {
 // claims writes some claims, each once with all its nodes.
 func (w Labeler) claims(list []story.Claim) []string {
 	var claims []string
-	for i, c := range list {
+	nodesOf := map[string][]string{}
+	for _, c := range list {
 		text, nodes := w.claim(c)
-		if slices.ContainsFunc(list[:i],
-			func(d story.Claim) bool { other, _ := w.claim(d); return other == text }) {
-			continue
+		if _, known := nodesOf[text]; !known {
+			claims = append(claims, text)
 		}
-		for _, d := range list[i+1:] {
-			if other, more := w.claim(d); other == text {
-				nodes = append(nodes, more...)
-			}
-		}
+		nodesOf[text] = append(nodesOf[text], nodes...)
+	}
+	for i, text := range claims {
+		nodes := nodesOf[text]
 		if nodes != nil {
 			text += w.at(w.Word(numeral.And(nodes), strings.Join(nodes, ", ")))
 		}
 		if i == 0 && w.Transient != nil {
-			text += w.Word(" still holds in round\u00a0", "\u00a0…\u00a0") + strconv.Itoa(c.Time)
+			text += w.Word(" still holds in round\u00a0", "\u00a0…\u00a0") + strconv.Itoa(list[0].Time)
 		}
-		claims = append(claims, text)
+		claims[i] = text
 	}
 	return claims
 }

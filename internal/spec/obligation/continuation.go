@@ -10,13 +10,14 @@ import (
 	"molly/failure"
 )
 
-// Continuation is the run of a counterexample with more rounds, but no further faults or inputs.
+// Continuation is the run of a counterexample with more rounds, but no further faults or inputs. It is
+// compact, so it has no derivations.
 type Continuation struct {
 	*eval.Run
 	Last int // the last time at which the run could end with a violated obligation
 
 	runs       []*eval.Run                   // Run, and the failure-free run if the obligations refer to it
-	violatedAt func(time int) []datalog.Fact // if the run ended then; without their times
+	violatedAt func(time int) []datalog.Fact // if the run ended then; sorted, shared and without their times
 }
 
 // Clears returns the time from which the invariants hold, or 0. A violation can come and go, so they must
@@ -60,11 +61,12 @@ func (c Continuation) Sustains(first, last int) bool { return c.sustainedUntil(f
 
 // sustainedUntil returns the last time of a range until which one obligation is always violated.
 func (c Continuation) sustainedUntil(first, last int) int {
-	always := c.violatedAt(first)
+	always := slices.Clone(c.violatedAt(first))
 	for time := first; time <= last; time++ {
 		now := c.violatedAt(time)
 		always = slices.DeleteFunc(always, func(f datalog.Fact) bool {
-			return !slices.ContainsFunc(now, func(g datalog.Fact) bool { return f.Compare(g) == 0 })
+			_, found := slices.BinarySearchFunc(now, f, datalog.Fact.Compare)
+			return !found
 		})
 		if len(always) == 0 {
 			return time - 1
@@ -99,25 +101,26 @@ func Continue(
 func (s Subject) Continue(ctx context.Context, until int) (Continuation, error) {
 	ev, longer := s.Evaluator, s.Spec
 	longer.EOT = until
-	run, err := ev.Run(ctx, longer, s.Scenario)
+	run, err := ev.RunCompact(ctx, longer, s.Scenario)
 	free := run // it is read only in the following cases
 	if err == nil && (s.OnlyExpected || ev.Program().JudgesPersistence()) {
-		free, err = ev.Run(ctx, longer, nil)
+		free, err = ev.RunCompact(ctx, longer, nil)
 	}
 	if err != nil {
 		return Continuation{}, err
 	}
 	constants := circuit.New()
-	c := Continuation{Run: run, Last: until, violatedAt: func(time int) (list []datalog.Fact) {
+	c := Continuation{Run: run, Last: until, runs: slices.Compact([]*eval.Run{run, free})}
+	c.violatedAt = c.remembering(func(time int) (list []datalog.Fact) {
 		longer.EOT = time
 		for _, o := range From(free, longer, s.OnlyExpected).Of(run.Lineage, constants) {
 			if o.Violated == circuit.True && (s.Counts == nil || s.Counts(o.Fact)) {
 				list = append(list, datalog.Fact{Relation: o.Relation, Args: o.Args})
 			}
 		}
+		slices.SortFunc(list, datalog.Fact.Compare)
 		return list
-	}}
-	c.runs = slices.Compact([]*eval.Run{run, free})
+	})
 	if s.Period > 0 && !c.Sustains(until/2, until) { // new inputs keep adding obligations that are soon met
 		c.Last = max(c.sustainedUntil(s.Spec.EOT, until), s.Spec.EOT)
 	}
@@ -128,4 +131,30 @@ func (s Subject) Continue(ctx context.Context, until int) (Continuation, error) 
 		c.Last--
 	}
 	return c, nil
+}
+
+// remembering reuses the violations of an adjacent round that has the same obligations. Such a round costs a
+// compact run nothing, however many they are.
+func (c Continuation) remembering(violatedAt func(time int) []datalog.Fact) func(time int) []datalog.Fact {
+	p := c.Program()
+	relations := slices.DeleteFunc(roots(p), func(r datalog.RelID) bool { return r == datalog.NoRelation })
+	changes := func(time int) bool {
+		for _, run := range c.runs {
+			for _, r := range relations {
+				if kept := run.Kept(r, time); kept != len(run.At(r, time)) || kept != len(run.At(r, time-1)) {
+					return true
+				}
+			}
+		}
+		return p.Starving() != datalog.NoRelation && len(c.At(p.Starving(), time)) > 0 // it counts from EFF on
+	}
+	var latest []datalog.Fact
+	at := 0
+	return func(time int) []datalog.Fact {
+		if adjacent := at > 0 && (time == at+1 || time == at-1); !adjacent || changes(max(time, at)) {
+			latest = violatedAt(time)
+		}
+		at = time
+		return latest
+	}
 }

@@ -114,7 +114,7 @@ func (s Subject) untilSteady(ctx context.Context, later Future, until int) (Futu
 		if recovered() && until >= expired {
 			return later, nil
 		}
-		short := until < longRounds && run.Firings() < longFirings
+		short := until < longRounds && run.Fired() < longFirings
 		if (short || until < s.Patience) && until < longest {
 			continue
 		}

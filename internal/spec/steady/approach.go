@@ -76,15 +76,18 @@ func (h *history) of(ctx context.Context, id datalog.RelID) []round {
 	}
 	rounds := make([]round, h.run.EOT()+1)
 	for time := 1; time < len(rounds) && ctx.Err() == nil; time++ {
-		now := &rounds[time]
-		for _, f := range h.run.At(id, time) {
+		now, kept := &rounds[time], h.run.Kept(id, time)
+		if kept > 0 {
+			now.all = rounds[time-1].all
+		}
+		for _, f := range h.run.At(id, time)[kept:] {
 			tuple := h.run.Args(f)
 			now.all = append(now.all, tuple)
 			if _, old := h.run.Find(id, time-1, tuple); !old {
 				now.fresh = append(now.fresh, tuple)
 			}
 		}
-		meter.Charge(ctx, 2*tupleWork*meter.Work(len(now.all)))
+		meter.Charge(ctx, 2*tupleWork*meter.Work(len(now.all)-kept))
 	}
 	h.rounds[id] = rounds
 	return rounds

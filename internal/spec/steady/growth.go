@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/spec/clock"
 )
 
 // Steady reports whether runs that repeat no state seem to have done all that they will. If not, it
@@ -42,7 +43,11 @@ func (r Runs) growing(ctx context.Context) map[column]bool {
 	largest, growing := map[column]int64{}, map[column]bool{}
 	last := r.List[0].EOT()
 	for time := 1; time <= last && ctx.Err() == nil; time++ {
-		r.eachTuple(ctx, time, func(c column, tuple []datalog.Value) {
+		each := r.eachAppended
+		if time == last/4 { // the tuples that it keeps begin to count
+			each = r.eachTuple
+		}
+		each(ctx, time, func(c column, tuple []datalog.Value) {
 			for c.index = range tuple {
 				switch n := magnitude(tuple[c.index].Number()); {
 				case n == 0:
@@ -71,12 +76,13 @@ func (r Runs) finiteStateRepeats(ctx context.Context, growing map[column]bool, a
 	finite := without(growing)
 	last := r.List[0].EOT()
 	final := r.stateAt(last, finite)
-	hash, phases := final.hash(ctx), remaindersAt(last)
+	hash, phases := r.newHasher(clock.Stamps{}).of(ctx, final), remaindersAt(last)
+	hashes := r.hashes(ctx, finite, last/2)
 	for time := last / 2; time >= r.Calm && ctx.Err() == nil; time-- {
-		earlier := r.stateAt(time, finite)
-		if earlier.hash(ctx) != hash {
+		if hashes[time] != hash {
 			continue
 		}
+		earlier := r.stateAt(time, finite)
 		if slices.EqualFunc(remaindersAt(time), phases, remainders.equal) && earlier.equals(ctx, final) {
 			return true
 		}

@@ -13,10 +13,7 @@ func (r Runs) Loop(ctx context.Context) Cycle {
 		return cycle
 	}
 	finite, last := without(r.growing(ctx)), r.List[0].EOT()
-	hashes := make([]uint64, last+1)
-	for time := r.Calm; time <= last && ctx.Err() == nil; time++ {
-		hashes[time] = r.stateAt(time, finite).hash(ctx)
-	}
+	hashes := r.hashes(ctx, finite, last)
 	for period := 1; 4*period <= last && ctx.Err() == nil; period++ {
 		from := last - period + 1
 		for from > r.Calm && hashes[from-1] == hashes[from-1+period] {

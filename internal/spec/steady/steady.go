@@ -38,9 +38,24 @@ type Cycle struct{ From, Period int }
 // Cycle returns the first state that repeats. Its Period is 0 if there is none.
 func (r Runs) Cycle(ctx context.Context) Cycle {
 	seen := map[uint64][]int{} // times, by the hash of their state
+	// Ranks keep tuples distinct, so only states of the same size can be equal. A state is hashed when a second
+	// one has its size, which spares those of a growing log.
+	alone := map[int]int{} // by size: the only time with it, or 0 if there are several
+	hashes := r.newHasher(r.Stamps)
 	for time := r.Calm; time <= r.List[0].EOT() && ctx.Err() == nil; time++ {
+		size := r.size(ctx, time)
+		first, occurred := alone[size]
+		if !occurred {
+			alone[size] = time
+			continue
+		}
+		if first > 0 {
+			alone[size] = 0
+			hash := hashes.of(ctx, r.stateAt(first, r.ranking(ctx, first)))
+			seen[hash] = append(seen[hash], first)
+		}
 		now := r.stateAt(time, r.ranking(ctx, time))
-		hash := now.hash(ctx)
+		hash := hashes.of(ctx, now)
 		for _, from := range seen[hash] {
 			if now.equals(ctx, r.stateAt(from, r.ranking(ctx, from))) {
 				return Cycle{From: from, Period: time - from}
@@ -49,6 +64,15 @@ func (r Runs) Cycle(ctx context.Context) Cycle {
 		seen[hash] = append(seen[hash], time)
 	}
 	return Cycle{}
+}
+
+// size counts the relevant tuples of a round.
+func (r Runs) size(ctx context.Context, time int) (n int) {
+	for c := range r.relations {
+		n += len(r.List[c.run].At(c.relation, time))
+	}
+	meter.Charge(ctx, meter.Work(len(r.Relevant)))
+	return n
 }
 
 // abstraction replaces a value by the part of it that belongs to the state.
@@ -89,18 +113,37 @@ type column struct {
 	index    int
 }
 
-// eachTuple visits the relevant tuples of a round, each with its first column.
-func (r Runs) eachTuple(ctx context.Context, time int, visit func(column, []datalog.Value)) {
+// relations yields the first column of each relevant relation.
+func (r Runs) relations(yield func(column) bool) {
+	for i := range r.List {
+		for id, relevant := range r.Relevant {
+			if relevant && !yield(column{run: i, relation: datalog.RelID(id)}) {
+				return
+			}
+		}
+	}
+}
+
+// visitor gets a tuple with its first column.
+type visitor func(column, []datalog.Value)
+
+// eachTuple visits the relevant tuples of a round.
+func (r Runs) eachTuple(ctx context.Context, time int, visit visitor) {
+	r.visit(ctx, func(run *eval.Run, id datalog.RelID) []eval.FactID { return run.At(id, time) }, visit)
+}
+
+// eachAppended is eachTuple, but can skip tuples that the previous round has too.
+func (r Runs) eachAppended(ctx context.Context, time int, visit visitor) {
+	r.visit(ctx, func(run *eval.Run, id datalog.RelID) []eval.FactID { return run.At(id, time)[run.Kept(id, time):] }, visit)
+}
+
+func (r Runs) visit(ctx context.Context, facts func(*eval.Run, datalog.RelID) []eval.FactID, visit visitor) {
 	tuples := 0
-	for i, run := range r.List {
-		for id := range datalog.RelID(len(r.Relevant)) {
-			if !r.Relevant[id] {
-				continue
-			}
-			for _, f := range run.At(id, time) {
-				visit(column{run: i, relation: id}, run.Args(f))
-				tuples++
-			}
+	for c := range r.relations {
+		run := r.List[c.run]
+		for _, f := range facts(run, c.relation) {
+			visit(c, run.Args(f))
+			tuples++
 		}
 	}
 	meter.Charge(ctx, tupleWork*meter.Work(tuples))

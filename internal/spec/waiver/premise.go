@@ -46,14 +46,30 @@ func (p Premise) Relax(r datalog.Rule) datalog.Rule {
 	return r
 }
 
-// Waivable reports whether the other premises of each rule bind its variables and its location.
-func (p Premise) Waivable(program *datalog.Program) bool {
-	safe := p.Pos.IsValid()
-	for _, r := range program.Rules {
-		if !slices.ContainsFunc(r.Body, p.Is) {
-			continue
+// Readers has the rules of a program by their whole premises.
+type Readers map[Premise][]*datalog.Rule
+
+// ReadersIn indexes the rules of a program.
+func ReadersIn(p *datalog.Program) Readers {
+	readers := Readers{}
+	for i := range p.Rules {
+		for _, l := range p.Rules[i].Body {
+			premise := PremiseOf(l)
+			readers[premise] = append(readers[premise], &p.Rules[i])
 		}
-		r = p.Relax(r)
+	}
+	return readers
+}
+
+// Waivable reports whether the other premises of each rule bind its variables and its location.
+func (readers Readers) Waivable(p Premise) bool {
+	if !p.Pos.IsValid() {
+		return false
+	}
+	whole, safe := p, true
+	whole.Column = 0
+	for _, rule := range readers[whole] {
+		r := p.Relax(*rule)
 		bound := r.Bound()
 		require := func(v datalog.VarID) { safe = safe && bound[v] }
 		r.EachVariable(require)
