@@ -75,7 +75,7 @@ var rows = []row{
 	{"fuzz", "events of Raft", nil, 10_000, 100_000, 10, "", "molly fuzz raft -j 1 --runs 1 --events $N", "no violation"},
 	{"explore/Go", "events", nil, 24, 76, 10, "", "ledger explore --events $N", "states"},
 	{"minimize/Go", "requests", nil, 50, 500, 100, longFailure, "LIMIT=$N ledger minimize f/*.trace -j 1", "full"},
-	{"replay/Go", "requests", nil, 5000, 50_000, 10, longFailure, "LIMIT=$N ledger replay f", "full"},
+	{"replay/Go", "requests", nil, 4000, 40_000, 10, longFailure, "LIMIT=$N ledger replay f", "full"},
 	{"trace --style steps/Go", "requests", nil, 500, 5000, 10, longFailure, "LIMIT=$N ledger trace f/*.trace --style steps -o f.svg && echo done", "done"},
 }
 

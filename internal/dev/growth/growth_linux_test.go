@@ -1,5 +1,3 @@
-//go:build unix
-
 package growth
 
 import (
@@ -8,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"syscall"
@@ -25,7 +24,7 @@ const commandLimit = 2 * time.Minute
 // usage is the cost of a command with its child processes.
 type usage struct {
 	seconds float64 // of CPU time
-	peak    int64   // as the system reports it, which is in KiB on Linux
+	peak    int64   // resident memory, in KiB
 }
 
 // BenchmarkGrowth prints the table of docs/measurements.md. It fails if a growth exceeds twice its target.
@@ -127,6 +126,11 @@ func shell(b *testing.B, dir string, size int, command string) (usage, string) {
 	c.Env = append(os.Environ(), "N="+strconv.Itoa(size))
 	c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	c.Cancel = func() error { return syscall.Kill(-c.Process.Pid, syscall.SIGKILL) }
+	// A child inherits the peak memory of this process, so reset that.
+	debug.FreeOSMemory()
+	if err := os.WriteFile("/proc/self/clear_refs", []byte("5"), 0); err != nil {
+		b.Log("the peak memory can be too high:", err)
+	}
 	out, err := c.CombinedOutput()
 	if err != nil && c.ProcessState.ExitCode() != 1 {
 		b.Fatalf("size %d: %s: %v\n%.2000s", size, command, err, out)
