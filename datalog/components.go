@@ -15,27 +15,31 @@ func Components(n int, edges func(v int, yield func(w int)), emit func(members [
 	type frame struct {
 		v      int
 		height int // of the stack before v
-		succ   []int
+		// Its successors are pending[first:], and it has visited those before the index next.
+		first, next int
 	}
+	var work []frame
+	var pending []int
+	add := func(w int) { pending = append(pending, w) }
 	open := func(v int) frame {
 		index[v], low[v] = next, next
 		next++
-		f := frame{v: v, height: len(stack)}
+		f := frame{v: v, height: len(stack), first: len(pending), next: len(pending)}
 		stack = append(stack, v)
 		onStack[v] = true
-		edges(v, func(w int) { f.succ = append(f.succ, w) })
+		edges(v, add)
 		return f
 	}
 	for root := range n {
 		if index[root] != unseen {
 			continue
 		}
-		work := []frame{open(root)}
+		work = append(work, open(root))
 		for len(work) > 0 {
 			f := &work[len(work)-1]
-			if len(f.succ) > 0 {
-				w := f.succ[0]
-				f.succ = f.succ[1:]
+			if f.next < len(pending) {
+				w := pending[f.next]
+				f.next++
 				if index[w] == unseen {
 					work = append(work, open(w))
 				} else if onStack[w] {
@@ -44,7 +48,7 @@ func Components(n int, edges func(v int, yield func(w int)), emit func(members [
 				continue
 			}
 			v, height := f.v, f.height
-			work = work[:len(work)-1]
+			work, pending = work[:len(work)-1], pending[:f.first]
 			if len(work) > 0 {
 				p := work[len(work)-1].v
 				low[p] = min(low[p], low[v])

@@ -2,6 +2,7 @@ package datalog
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 )
 
@@ -11,6 +12,19 @@ type Fact struct {
 	Args     []Value
 	Time     int      // from 1; 0 for a tuple of crash, which holds at every time
 	Pos      Position // the source clause; zero for a derived fact
+}
+
+// AllFacts yields Facts and then Lasting, without a copy of what can be millions.
+func (p *Program) AllFacts() iter.Seq[Fact] {
+	return func(yield func(Fact) bool) {
+		for _, list := range [][]Fact{p.Facts, p.Lasting} {
+			for _, f := range list {
+				if !yield(f) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // Compare orders facts by relation, tuple and time, ignoring Pos.

@@ -37,7 +37,7 @@ func (p *Program) columnFloors() floors {
 			}
 		}
 	}
-	for _, fact := range slices.Concat(p.Facts, p.Lasting) {
+	for fact := range p.AllFacts() {
 		state(fact.Relation, fact.Args)
 	}
 	for _, in := range p.Inputs {

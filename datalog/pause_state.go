@@ -105,7 +105,7 @@ func (p *Program) changingInPause() []bool {
 	for id, r := range p.Relations {
 		changing[id] = RelID(id) == p.Now || r.Name == p.LocalTime || r.Name == p.Paused || r.Choice != nil
 	}
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		changing[f.Relation] = changing[f.Relation] || f.Time > 1
 	}
 	for _, in := range p.Inputs {

@@ -9,16 +9,16 @@ import (
 // [Program.Strings], it intersects the columns that a variable joins.
 type Placement struct {
 	nodes   []string
-	index   map[Value]int
+	index   map[string]int
 	all     *big.Int     // bit i stands for nodes[i], and the last bit for all other values
 	columns [][]*big.Int // by relation; a set is replaced, never modified
 }
 
 // Placement computes the placement of a program's tuples on the given nodes.
 func (p *Program) Placement(nodes []string) *Placement {
-	x := &Placement{nodes: nodes, index: map[Value]int{}, all: new(big.Int)}
+	x := &Placement{nodes: nodes, index: map[string]int{}, all: new(big.Int)}
 	for i, n := range nodes {
-		x.index[String(n)] = i
+		x.index[n] = i
 	}
 	x.all.SetBit(x.all, len(nodes)+1, 1)
 	x.all.Sub(x.all, big.NewInt(1))
@@ -40,10 +40,12 @@ func (p *Program) Placement(nodes []string) *Placement {
 	state := func(id RelID, args []Value) {
 		defined[id] = true
 		for i, v := range args {
-			x.add(id, i, x.only(v))
+			if x.columns[id][i].Bit(x.bit(v)) == 0 { // most facts add nothing
+				x.add(id, i, x.only(v))
+			}
 		}
 	}
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		state(f.Relation, f.Args)
 	}
 	for _, in := range p.Inputs {
@@ -87,12 +89,13 @@ func (x *Placement) names(set *big.Int) (nodes []string) {
 	return nodes
 }
 
-func (x *Placement) only(v Value) *big.Int {
-	i, isNode := x.index[v]
-	if !isNode {
-		i = len(x.nodes)
+func (x *Placement) only(v Value) *big.Int { return new(big.Int).SetBit(new(big.Int), x.bit(v), 1) }
+
+func (x *Placement) bit(v Value) int {
+	if i, isNode := x.index[v.Text()]; isNode && v.Type() == Text {
+		return i
 	}
-	return new(big.Int).SetBit(new(big.Int), i, 1)
+	return len(x.nodes)
 }
 
 // add extends a column, and reports whether it grew.

@@ -14,7 +14,7 @@ type guards struct {
 
 func newGuards(p *Program) guards {
 	sources := make([]int, len(p.Relations))
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		sources[f.Relation]++
 	}
 	for _, in := range p.Inputs {

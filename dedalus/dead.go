@@ -63,7 +63,7 @@ func spreadDead(d *datalog.Program, rules []*datalog.Rule) (marked bool) {
 			dead[id] = r.Dead
 		}
 	}
-	for _, f := range slices.Concat(d.Facts, d.Lasting) {
+	for f := range d.AllFacts() {
 		alive[f.Relation] = true
 	}
 	for _, in := range d.Inputs {

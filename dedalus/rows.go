@@ -6,6 +6,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
+	"molly/internal/base/room"
 )
 
 // fullFacts is the number of literal facts, per relation and column types, that keep their syntax
@@ -29,7 +30,7 @@ func (ld *loading) addRow(c *syntax.Clause) bool {
 	row := ld.rows.read(c)
 	if row != nil {
 		last := ld.Clauses[len(ld.Clauses)-1]
-		last.Rows = append(last.Rows, row)
+		last.Rows = append(room.For(last.Rows, 1), row)
 	}
 	return row != nil
 }

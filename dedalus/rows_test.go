@@ -2,6 +2,7 @@ package dedalus_test
 
 import (
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -46,6 +47,23 @@ func TestErrorsAfterManyFacts(t *testing.T) {
 		if len(found) != 1 || found[0].Code != code || found[0].Line != fact {
 			t.Errorf("%s: got %v, want one %s error", fact, found, code)
 		}
+	}
+}
+
+// A fact keeps its values, its row and its place in the program. Any garbage would raise the peak memory.
+func TestRowsAllocateLittle(t *testing.T) {
+	allocated := func(n int) uint64 {
+		text := strings.Repeat(`edge("a", 1, 2)@1;`+"\n", n)
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		dedalus.ParseString("p.ded", text)
+		runtime.ReadMemStats(&after)
+		return after.TotalAlloc - before.TotalAlloc
+	}
+	const n = 20_000
+	allocated(1) // builds the parser
+	if each := allocated(n) / n; each > 320 {
+		t.Errorf("a fact allocates %d bytes", each)
 	}
 }
 

@@ -104,7 +104,7 @@ func New(p *datalog.Program, nodes []string, o Options) (*Evaluator, error) {
 		program: p, nodes: slices.Clone(nodes), options: o,
 		given: map[int][]int32{}, inputs: map[int][]inputFact{}, choices: p.Choices(),
 		indexes: make([][][]int, len(p.Relations)),
-		values:  newValues(),
+		values:  newValues(len(p.Facts) + len(p.Lasting)),
 		nodeOf:  map[valueID]int{},
 	}
 	for i, n := range nodes {

@@ -2,6 +2,7 @@ package eval
 
 import (
 	"iter"
+	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -85,6 +86,11 @@ func (m *machine) receive() {
 }
 
 func (m *machine) receiveFacts() {
+	count := 0
+	for range m.givenAt(m.now) {
+		count++
+	}
+	m.expectBaseFacts(count)
 	for g := range m.givenAt(m.now) {
 		m.give(g, m.isUp(g.tuple[0]))
 	}
@@ -100,7 +106,22 @@ func (m *machine) receiveInputs() {
 	}
 }
 
+// The ticks of a round cover some base facts. Each further one costs factTicks, which includes its indexes.
+const (
+	coveredFacts = 128
+	factTicks    = 2
+)
+
+// expectBaseFacts charges the work of adding some facts, and makes room for them.
+func (m *machine) expectBaseFacts(count int) {
+	if count > coveredFacts {
+		m.tick(factTicks * (count - coveredFacts))
+		m.facts = slices.Grow(m.facts, count+coveredFacts)
+	}
+}
+
 func (m *machine) receiveLasting() {
+	m.expectBaseFacts(len(m.lasting))
 	for _, l := range m.lasting {
 		if l.from <= m.now {
 			m.give(l.givenFact, m.isUp(l.tuple[0]))

@@ -108,7 +108,7 @@ func tableBytes(tables []table) (n int64) {
 		n += 4 * int64(len(t.cols)+len(t.slots)+len(t.ids))
 		for _, x := range t.indexes {
 			if x != nil {
-				n += 4 * int64(len(x.first)+len(x.last)+len(x.next))
+				n += 4 * int64(3*len(x.slots)+len(x.next))
 			}
 		}
 	}

@@ -16,22 +16,25 @@ import (
 // whose condition is false.
 func (m *machine) solve(s *stratum) {
 	var facts []FactID
-	number := map[FactID]int{}
+	first := map[int32]int{} // by table: the position of its facts
 	for _, relation := range s.relations {
-		for _, id := range m.table(relation, m.now).ids {
-			number[id] = len(facts)
-			facts = append(facts, id)
-		}
+		t := m.table(relation, m.now)
+		first[t.number] = len(facts)
+		facts = append(facts, t.ids...)
 	}
 	datalog.Components(len(facts), func(v int, yield func(int)) {
 		for i := m.facts[facts[v]].firings; i != none; i = m.firings[i].next {
 			for _, p := range m.positives(int(i)) {
-				if w, own := number[p]; own {
-					yield(w)
+				if start, own := first[m.facts[p].table]; own {
+					yield(start + int(m.facts[p].local))
 				}
 			}
 		}
 	}, func(members []int) {
+		if len(members) == 1 {
+			m.solveAlone(s, facts[members[0]])
+			return
+		}
 		component := make([]FactID, len(members))
 		for i, v := range members {
 			component[i] = facts[v]
@@ -52,6 +55,17 @@ func (m *machine) solve(s *stratum) {
 func (m *machine) positives(firing int) []FactID {
 	f := &m.firings[firing]
 	return m.premises[f.first : int(f.first)+len(m.rules[f.rule].positives)]
+}
+
+// aloneTicks is the work of a fact in solveAlone, apart from its derivations.
+const aloneTicks = 2
+
+// solveAlone is like solveComponent for a single fact. Most facts are on no cycle, and need no system of equations.
+func (m *machine) solveAlone(s *stratum, id FactID) {
+	if m.err == nil {
+		m.facts[id].lit = m.circuit.Or(m.equation(s, id, 0, map[FactID]int{id: 0}).base...)
+		m.tick(aloneTicks)
+	}
 }
 
 // solveComponent computes the conditions of the facts in a strongly connected component. Those of

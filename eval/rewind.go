@@ -33,7 +33,8 @@ func (m *machine) rewind(t int) {
 // recycle takes over the memory of a machine for the same program and EOT. Growing the tables would
 // take a third of the time of a run.
 func (m *machine) recycle(old *machine) {
-	m.tables = old.tables
+	m.tables, m.values = old.tables, old.values
+	m.values.forget(len(m.values.constants.list))
 	for i := range m.tables {
 		m.tables[i].reset()
 	}

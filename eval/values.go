@@ -15,19 +15,23 @@ const noValue valueID = -1
 
 // values interns the constants of a program, or the values of a run.
 type values struct {
-	list      []datalog.Value // by ID, including the constants
-	ints      map[int64]valueID
-	texts     map[string]valueID
+	list  []datalog.Value // by ID, including the constants
+	ints  map[int64]valueID
+	texts map[string]valueID
+	// dense replaces ints for the constants from 0 up to its length. It has the ID plus 1, or 0. A large table
+	// consists mostly of such numbers, which are much faster to find here.
+	dense     []valueID
 	constants *values // those that the maps of a run omit; nil for a program
 }
 
-func newValues() *values {
-	return &values{ints: map[int64]valueID{}, texts: map[string]valueID{}}
+// newValues returns a table for a program with some number of facts.
+func newValues(facts int) *values {
+	return &values{ints: map[int64]valueID{}, texts: map[string]valueID{}, dense: make([]valueID, 2*facts)}
 }
 
 // extension returns the values of a run, which share the memory of the constants. Those must not change any more.
 func (v *values) extension() *values {
-	run := newValues()
+	run := newValues(0)
 	run.list, run.constants = slices.Clip(v.list), v
 	return run
 }
@@ -48,7 +52,11 @@ func (v *values) number(n int64) valueID {
 	id, ok := v.knownNumber(n)
 	if !ok {
 		id = v.add(datalog.Int(n))
-		v.ints[n] = id
+		if 0 <= n && n < int64(len(v.dense)) {
+			v.dense[n] = id + 1
+		} else {
+			v.ints[n] = id
+		}
 	}
 	return id
 }
@@ -86,9 +94,13 @@ func (v *values) known(x datalog.Value) (id valueID, ok bool) {
 
 func (v *values) knownNumber(n int64) (id valueID, ok bool) {
 	if v.constants != nil {
-		id, ok = v.constants.ints[n]
+		id, ok = v.constants.knownNumber(n)
 	}
-	if !ok {
+	switch {
+	case ok:
+	case 0 <= n && n < int64(len(v.dense)):
+		id, ok = v.dense[n]-1, v.dense[n] > 0
+	default:
 		id, ok = v.ints[n]
 	}
 	return id, ok

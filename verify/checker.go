@@ -53,12 +53,16 @@ func (j *checker) check(run *eval.Run) Judged {
 // violated lists the required tuples that a run lacks, followed by its `never` tuples.
 func (j *checker) violated(run *eval.Run) []Violation {
 	var out []Violation
+	similar := map[datalog.RelID]similarTuples{}
 	for _, f := range j.missing(run) {
 		if t := j.program.TransientOf(f); t != nil {
 			out = append(out, j.overdue(run, f, t))
-		} else {
-			out = append(out, Violation{Fact: f, Instead: j.nearMisses(run, f)})
+			continue
 		}
+		if similar[f.Relation] == nil {
+			similar[f.Relation] = newSimilarTuples(j.unrequired(run, f.Relation))
+		}
+		out = append(out, Violation{Fact: f, Instead: similar[f.Relation].nearMisses(f.Args)})
 	}
 	for _, f := range j.neverFacts(run.Lineage) {
 		out = append(out, Violation{Fact: run.Fact(f), Tuples: run.Unabridged(f)})

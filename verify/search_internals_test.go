@@ -271,30 +271,6 @@ func TestCountingProgress(t *testing.T) {
 	}
 }
 
-// otherColumn returns the only column in which two tuples differ, or -1.
-func TestOtherColumn(t *testing.T) {
-	tuple := func(names ...string) []datalog.Value {
-		var list []datalog.Value
-		for _, n := range names {
-			list = append(list, datalog.String(n))
-		}
-		return list
-	}
-	for _, c := range []struct {
-		a, b   []datalog.Value
-		column int
-	}{
-		{tuple("a", "b", "c"), tuple("a", "b", "c"), -1}, {tuple("a", "b", "c"), tuple("x", "b", "c"), 0},
-		{tuple("a", "b", "c"), tuple("a", "x", "c"), 1}, {tuple("a", "b", "c"), tuple("a", "b", "x"), 2},
-		{tuple("a", "b", "c"), tuple("x", "x", "c"), -1}, {tuple("a", "b", "c"), tuple("x", "b", "x"), -1},
-		{tuple("a", "b", "c"), tuple("a", "x", "x"), -1}, {tuple(), tuple(), -1},
-	} {
-		if got := otherColumn(c.a, c.b); got != c.column {
-			t.Errorf("%v and %v: %d, want %d", c.a, c.b, got, c.column)
-		}
-	}
-}
-
 // A comparison must not be mistaken for a premise of relation 0.
 func TestUnseenOfComparisons(t *testing.T) {
 	p := parsed(t, `first("a")@1; use(N) :- first(N); kept("a", 1)@1; kept(N, X)@next :- kept(N, X);

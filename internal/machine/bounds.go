@@ -36,7 +36,7 @@ func (m *Machine) Bound(s *State, known []*Set) (b Bounds, ok bool) {
 		}
 	}
 	p := m.Program
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		ceiling = max(ceiling, largest(f.Args))
 	}
 	for _, in := range m.optional {
@@ -124,7 +124,7 @@ type bounded struct{ must, may database }
 func (m *Machine) givenBounds(b Bounds) bounded {
 	p, first := m.Program, m.round(b.node, b.time).db
 	d := bounded{slices.Clone(first), slices.Clone(first)}
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		if f.Args[0] != datalog.String(m.Nodes[b.node]) {
 			continue
 		}

@@ -126,6 +126,9 @@ func (m *Machine) absorb(g *growing) {
 	g.delta = slices.Clone(m.sorted(g.all.arity, g.found))
 	g.found = g.found[:0]
 	if len(g.delta) > 0 {
+		if size := len(g.all.cells) + len(g.delta); cap(g.spare) < size {
+			g.spare = make([]value, 0, 2*size)
+		}
 		merged := m.mergeInto(g.spare[:0], &g.all, setOfRows(g.all.arity, g.delta))
 		g.spare, g.all = g.all.cells, *setOfRows(g.all.arity, merged)
 	}

@@ -144,7 +144,7 @@ func (o *Observer) at(which status, s *Set) (located *Set) {
 func (o *Observer) facts() database {
 	m := o.m
 	db := make(database, m.relations)
-	for _, f := range slices.Concat(m.Program.Facts, m.Program.Lasting) {
+	for f := range m.Program.AllFacts() {
 		if f.Args[0].Type() == datalog.Integer || !slices.Contains(m.Nodes, f.Args[0].Text()) {
 			db[f.Relation] = m.Union(db[f.Relation], m.SetOf(f.Args))
 		}

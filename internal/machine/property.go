@@ -122,7 +122,7 @@ func (s *Spec) hiddenSources(known func(datalog.RelID) bool, momentary sources) 
 			hide(id, id)
 		}
 	}
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		lasts := slices.ContainsFunc(p.Lasting, f.Equal) || p.Relations[f.Relation].Purpose == datalog.FactHelper
 		if f.Time > 1 || !lasts {
 			hide(f.Relation, f.Relation)

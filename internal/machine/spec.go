@@ -381,7 +381,7 @@ func (s *Spec) numberClauses() {
 // findHorizon finds the round after which time has no effect, so that states can repeat.
 func (s *Spec) findHorizon() {
 	p := s.Program
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		s.horizon = max(s.horizon, f.Time+1)
 	}
 	for _, in := range p.Inputs {

@@ -1,8 +1,6 @@
 package symmetry
 
 import (
-	"slices"
-
 	"molly/datalog"
 )
 
@@ -38,7 +36,7 @@ func ordered(p *datalog.Program, number map[string]int32) []bool {
 			f.columns[r][j].add(f.constant(v))
 		}
 	}
-	for _, fact := range slices.Concat(p.Facts, p.Lasting) {
+	for fact := range p.AllFacts() {
 		holds(fact.Relation, fact.Args)
 	}
 	for _, in := range p.Inputs {

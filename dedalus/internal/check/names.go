@@ -25,6 +25,7 @@ func Collect(u *unit.Unit) {
 		}
 		return r
 	}
+	listed := map[*unit.Relation]*ast.Clause{} // the latest clause whose rows a relation has
 	for _, c := range u.Clauses {
 		if u.Canceled() {
 			return
@@ -39,12 +40,12 @@ func Collect(u *unit.Unit) {
 			r := get(a.Name)
 			r.Reads = append(r.Reads, unit.Use{Span: a.Span, Columns: len(a.Args)})
 		})
-		for _, fact := range c.Rows {
+		for i, fact := range c.Rows {
 			r := get(fact.Name)
 			if len(r.Defs) == 0 {
 				r.Defs = append(r.Defs, unit.Use{Span: fact.Span(), Columns: len(fact.Values)})
-			} else {
-				r.Rows = append(r.Rows, fact)
+			} else if listed[r] != c {
+				listed[r], r.Rows = c, append(r.Rows, c.Rows[i:])
 			}
 		}
 	}

@@ -20,6 +20,9 @@ type Table struct {
 	end     int
 }
 
+// recent is the number of relations that a fact is compared with, so that a large table has one entry.
+const recent = 8
+
 // Of over-approximates the rounds, up to EOT, in which each relation can be non-empty. It
 // does not cover delay and duplication. The inputs may include those of may rules.
 func Of(p *datalog.Program, inputs []datalog.Input, spec failure.Spec) *Table {
@@ -30,7 +33,9 @@ func Of(p *datalog.Program, inputs []datalog.Input, spec failure.Spec) *Table {
 	facts := map[int][]datalog.RelID{}                     // the relations that have a fact or an input at each time
 	lasting := make([]int, len(p.Relations))               // by relation: the first time of an open-ended fact or input, or 0
 	state := func(r datalog.RelID, t int) {
-		facts[t] = append(facts[t], r)
+		if list := facts[t]; !slices.Contains(list[max(0, len(list)-recent):], r) {
+			facts[t] = append(list, r)
+		}
 		given[r] = false
 		last = max(last, t)
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"molly/datalog"
@@ -134,7 +135,7 @@ type File struct {
 
 // NewFile indexes a text.
 func NewFile(name, text string) *File {
-	f := &File{Name: name, Text: text, starts: []int{0}}
+	f := &File{Name: name, Text: text, starts: make([]int, 1, 1+strings.Count(text, "\n"))}
 	for i := range len(text) {
 		if text[i] == '\n' {
 			f.starts = append(f.starts, i+1)

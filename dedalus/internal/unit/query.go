@@ -19,8 +19,10 @@ func (r *Relation) Rename(name string) (edits []ast.Edit) {
 	for _, u := range r.Uses() {
 		edits = append(edits, u.Replace(name))
 	}
-	for _, row := range r.Rows {
-		edits = append(edits, row.Span().Replace(name))
+	for _, row := range slices.Concat(r.Rows...) {
+		if row.Name == r.Name {
+			edits = append(edits, row.Span().Replace(name))
+		}
 	}
 	return edits
 }

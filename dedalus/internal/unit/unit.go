@@ -78,11 +78,12 @@ type Relation struct {
 	Name    string
 	ID      datalog.RelID
 	Columns int
-	First   ast.Span   // the use that determined the arity
-	Defs    []Use      // facts and heads, except for Rows
-	Rows    []*ast.Row // the facts in compact form; each resembles one in Defs, so checks can skip it
-	Reads   []Use      // uses as a premise
-	Types   []TypeVar  // a type variable for each column
+	First   ast.Span // the use that determined the arity
+	Defs    []Use    // facts and heads, except for Rows
+	// Rows has the facts in compact form, among those of other relations. Each resembles one in Defs.
+	Rows  [][]*ast.Row
+	Reads []Use     // uses as a premise
+	Types []TypeVar // a type variable for each column
 }
 
 // Use is an occurrence of a relation.

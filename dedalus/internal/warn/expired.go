@@ -98,7 +98,7 @@ func underivable(p *datalog.Program, absent datalog.RelID, blocked func(r *datal
 			}
 		}
 	}
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		empty[f.Relation] = false
 	}
 	for _, in := range p.Inputs {

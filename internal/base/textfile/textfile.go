@@ -12,6 +12,7 @@ import (
 	"io/fs"
 	"math"
 	"os"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/dustin/go-humanize"
@@ -44,10 +45,10 @@ func Decode(data []byte) []byte {
 
 // DecodeString is [Decode] for a string.
 func DecodeString(data string) string {
-	if text := Decode([]byte(data)); string(text) != data {
-		return string(text)
+	if utf8.ValidString(data) && !strings.Contains(data, "\r") {
+		return strings.TrimPrefix(data, "\uFEFF")
 	}
-	return data
+	return string(Decode([]byte(data)))
 }
 
 // ReadFile reads and decodes a file. Errors are of type [*fs.PathError].

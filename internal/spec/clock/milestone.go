@@ -25,7 +25,7 @@ func LastMilestone(p *datalog.Program) (last Milestone) {
 		}
 	}
 	p = p.WithoutFaults()
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		note(Milestone{Time: f.Time, Pos: f.Pos})
 	}
 	for _, in := range p.Inputs {

@@ -1,8 +1,6 @@
 package clock
 
 import (
-	"slices"
-
 	"molly/datalog"
 )
 
@@ -20,7 +18,7 @@ func LastNamed(p *datalog.Program) int {
 
 // LastFact returns the latest time at which a fact begins to hold, or that a premise p(…)@k reads.
 func LastFact(p *datalog.Program) (last int) {
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		last = max(last, f.Time)
 	}
 	for _, r := range p.Rules {
@@ -62,7 +60,7 @@ func Reach(p *datalog.Program) int {
 			value(t.Value)
 		}
 	}
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		for _, v := range f.Args {
 			value(v)
 		}
