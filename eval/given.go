@@ -7,7 +7,6 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/base/room"
 )
 
 // This file adds the base facts, which no rule derives: program facts, inputs, and the tuples of
@@ -39,8 +38,15 @@ func (e *Evaluator) compileFacts(p *datalog.Program) {
 		}
 		return g
 	}
+	sizes := map[int]int{}
 	for _, f := range p.Facts {
-		list := append(room.For(e.given[f.Time], 1+len(f.Args)), valueID(f.Relation))
+		sizes[f.Time] += 1 + len(f.Args)
+	}
+	for time, size := range sizes {
+		e.given[time] = make([]int32, 0, size)
+	}
+	for _, f := range p.Facts {
+		list := append(e.given[f.Time], int32(f.Relation))
 		for _, v := range f.Args {
 			list = append(list, e.values.id(v))
 		}

@@ -1,6 +1,6 @@
 package eval
 
-import "molly/internal/base/room"
+import "slices"
 
 // index is a hash index on some columns of a tupleSet. Lookups extend it lazily, so it stays valid
 // as the set grows.
@@ -51,7 +51,7 @@ func (x *index) matches(row, key []valueID) bool {
 }
 
 func (x *index) extend(s *tupleSet) {
-	x.next = room.For(x.next, s.n-len(x.next))
+	x.next = slices.Grow(x.next, s.n-len(x.next))
 	key := make([]valueID, 0, 8)
 	for i := len(x.next); i < s.n; i++ {
 		if 2*x.chains >= len(x.slots) {

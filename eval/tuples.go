@@ -56,7 +56,7 @@ func (s *tupleSet) add(t []valueID) (i int, added bool) {
 	if i >= 0 {
 		return i, false
 	}
-	s.cols = append(room.For(s.cols, len(t)), t...)
+	s.cols = append(room.IfLong(s.cols, len(t)), t...)
 	s.n++
 	switch {
 	case s.n <= small:

@@ -26,7 +26,10 @@ type values struct {
 
 // newValues returns a table for a program with some number of facts.
 func newValues(facts int) *values {
-	return &values{ints: map[int64]valueID{}, texts: map[string]valueID{}, dense: make([]valueID, 2*facts)}
+	return &values{
+		list: make([]datalog.Value, 0, facts+facts/8), // a large table usually has a key
+		ints: map[int64]valueID{}, texts: map[string]valueID{}, dense: make([]valueID, 2*facts),
+	}
 }
 
 // extension returns the values of a run, which share the memory of the constants. Those must not change any more.

@@ -5,6 +5,8 @@ import (
 	"runtime/debug"
 	"sync"
 	"time"
+
+	"molly"
 )
 
 // relaxCollector collects garbage less often for a moment, and returns a function that ends this.
@@ -27,4 +29,15 @@ func relaxCollectorForMutants() (restore func()) {
 	}
 	usual := debug.SetGCPercent(400)
 	return func() { debug.SetGCPercent(usual) }
+}
+
+// manyFacts is the number of facts from which the loader leaves tens of megabytes of garbage.
+const manyFacts = 250_000
+
+// releaseLoader returns the loader's memory to the system. The collector would otherwise keep it until the heap
+// has doubled, and its small objects could not make room for the long lists of an evaluation.
+func releaseLoader(p *molly.Program) {
+	if len(p.Datalog().Facts) >= manyFacts {
+		debug.FreeOSMemory()
+	}
 }

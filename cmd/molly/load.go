@@ -75,6 +75,7 @@ func (t *tool) load(s sources, files []string) (*molly.Program, error) {
 	if err != nil {
 		return nil, err
 	}
+	releaseLoader(program)
 	if program, err = program.Select(s.invariants...); err != nil {
 		return nil, usageError("--invariant: %v", err)
 	}

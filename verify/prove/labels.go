@@ -2,7 +2,6 @@ package prove
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"molly/datalog"
@@ -23,13 +22,14 @@ func (s *system) labeledGroups() [][]string {
 	groups, uses := proofcheck.Groups(s.System), map[string]int{}
 	for i, names := range groups {
 		var distinct []string
+		seen := map[string]bool{}
 		for _, name := range names {
 			label, known := labels[name]
 			if !known {
 				label = name
 			}
-			if !slices.Contains(distinct, label) {
-				distinct = append(distinct, label)
+			if !seen[label] {
+				seen[label], distinct = true, append(distinct, label)
 			}
 		}
 		for j, label := range distinct {

@@ -6,7 +6,16 @@ package room
 // costs little.
 func For[T any](list []T, n int) []T {
 	if len(list)+n > cap(list) {
-		return append(make([]T, 0, 2*len(list)+min(2*len(list), 1<<18)+n), list...)
+		return append(make([]T, 0, 2*len(list)+min(2*len(list), 1<<14)+n), list...)
 	}
 	return list
+}
+
+// IfLong is like For, but leaves a short list to append. It suits lists of which there are so many that their
+// unused capacity adds up.
+func IfLong[T any](list []T, n int) []T {
+	if len(list) < 1<<16 {
+		return list
+	}
+	return For(list, n)
 }
