@@ -2,11 +2,11 @@ package eval
 
 import (
 	"iter"
+	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/base/room"
 )
 
 // This file adds the base facts, which no rule derives: program facts, inputs, and the tuples of
@@ -38,8 +38,15 @@ func (e *Evaluator) compileFacts(p *datalog.Program) {
 		}
 		return g
 	}
+	sizes := map[int]int{}
 	for _, f := range p.Facts {
-		list := append(room.For(e.given[f.Time], 1+len(f.Args)), valueID(f.Relation))
+		sizes[f.Time] += 1 + len(f.Args)
+	}
+	for time, size := range sizes {
+		e.given[time] = make([]int32, 0, size)
+	}
+	for _, f := range p.Facts {
+		list := append(e.given[f.Time], int32(f.Relation))
 		for _, v := range f.Args {
 			list = append(list, e.values.id(v))
 		}
@@ -85,6 +92,11 @@ func (m *machine) receive() {
 }
 
 func (m *machine) receiveFacts() {
+	count := 0
+	for range m.givenAt(m.now) {
+		count++
+	}
+	m.expectBaseFacts(count)
 	for g := range m.givenAt(m.now) {
 		m.give(g, m.isUp(g.tuple[0]))
 	}
@@ -100,7 +112,22 @@ func (m *machine) receiveInputs() {
 	}
 }
 
+// The ticks of a round cover some base facts. Each further one costs factTicks, which includes its indexes.
+const (
+	coveredFacts = 128
+	factTicks    = 2
+)
+
+// expectBaseFacts charges the work of adding some facts, and makes room for them.
+func (m *machine) expectBaseFacts(count int) {
+	if count > coveredFacts {
+		m.tick(factTicks * (count - coveredFacts))
+		m.facts = slices.Grow(m.facts, count+coveredFacts)
+	}
+}
+
 func (m *machine) receiveLasting() {
+	m.expectBaseFacts(len(m.lasting))
 	for _, l := range m.lasting {
 		if l.from <= m.now {
 			m.give(l.givenFact, m.isUp(l.tuple[0]))
