@@ -65,6 +65,7 @@ type graph struct {
 	pos      []int   // of a vertex in its layer
 	chains   [][]int // by edge: its vertices, from the upper node to the lower one
 	lanes    int
+	centres  []float64 // by vertex: scratch space for sort
 }
 
 // Compute lays out a graph. It panics if an edge has both ends in one layer.

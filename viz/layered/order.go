@@ -19,6 +19,7 @@ const (
 
 // order finds the order of each layer, and returns its crossings.
 func (g *graph) order() int {
+	g.centres = make([]float64, len(g.vertices))
 	best, fewest := [][]int(nil), 0
 	try := func() {
 		layers, n := g.improved()
@@ -102,7 +103,7 @@ func (g *graph) sort(layer int, above, turn bool) {
 	if turn {
 		slices.Reverse(list)
 	}
-	centre := make(map[int]float64, len(list))
+	centre := g.centres
 	last := -1.0
 	if turn {
 		last = float64(len(g.vertices))

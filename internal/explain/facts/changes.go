@@ -42,22 +42,24 @@ func (h *History) IsKept(tuple datalog.Fact) bool {
 // Changed returns the tuples with the key of a tuple that appear and disappear at its time.
 func (h *History) Changed(tuple datalog.Fact) (added, removed []datalog.Fact) {
 	key := h.KeyPattern(tuple)
-	only := func(time, other int) (list []datalog.Fact) {
-		for _, f := range h.Find(At(key, time)) {
-			if _, both := h.Run.Find(key.Relation, other, h.Run.Args(f)); !both {
-				list = append(list, h.Run.Fact(f))
-			}
-		}
-		return list
-	}
 	if tuple.Time == 1 {
 		return nil, nil
 	}
-	both, known := h.changed[KeyOf(key)]
-	if !known {
-		both = [2][]datalog.Fact{only(key.Time, key.Time-1), only(key.Time-1, key.Time)}
-		h.changed[KeyOf(key)] = both
+	columns := boundColumns(key)
+	if h.changed[columns] == nil {
+		index := map[TupleAt][2][]datalog.Fact{}
+		gained, lost := h.Run.Changes(key.Relation, key.Time)
+		for age, tuples := range [][][]datalog.Value{gained, lost} {
+			for _, args := range tuples {
+				group := project(key, args)
+				both := index[group]
+				both[age] = append(both[age], datalog.Fact{Relation: key.Relation, Args: args, Time: key.Time - age})
+				index[group] = both
+			}
+		}
+		h.changed[columns] = index
 	}
+	both := h.changed[columns][KeyOf(key)]
 	return both[0], both[1]
 }
 

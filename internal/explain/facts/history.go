@@ -17,8 +17,8 @@ type History struct {
 	Run       *eval.Run
 	Nodes     map[string]int // the position of each node, from 1
 	derived   map[eval.FactID]*Derivation
-	indexes   map[TupleAt]map[TupleAt][]eval.FactID // by bound columns, then by their values
-	changed   map[TupleAt][2][]datalog.Fact         // the results of Changed
+	indexes   map[TupleAt]map[TupleAt][]eval.FactID     // by bound columns, then by their values
+	changed   map[TupleAt]map[TupleAt][2][]datalog.Fact // likewise, the results of Changed
 	lastHeld  map[TupleAt][]eval.FactID
 	ended     map[TupleAt]endings // by pattern without its time
 	placement *datalog.Placement  // nil until it is needed
@@ -34,7 +34,7 @@ type History struct {
 func NewHistory(ctx context.Context, run *eval.Run, s *Schema) *History {
 	h := &History{Schema: s, ctx: ctx, Run: run, Nodes: map[string]int{}}
 	h.indexes = map[TupleAt]map[TupleAt][]eval.FactID{}
-	h.changed = map[TupleAt][2][]datalog.Fact{}
+	h.changed = map[TupleAt]map[TupleAt][2][]datalog.Fact{}
 	h.lastHeld = map[TupleAt][]eval.FactID{}
 	h.ended = map[TupleAt]endings{}
 	h.derived = map[eval.FactID]*Derivation{}
@@ -78,29 +78,35 @@ const longestScan = 16
 
 // lookUp finds a pattern among all facts of its relation and round, which it indexes by the bound columns.
 func (h *History) lookUp(pattern datalog.Fact, all []eval.FactID) []eval.FactID {
-	project := func(args []datalog.Value) TupleAt {
-		key := pattern
-		key.Args = slices.Clone(pattern.Args)
-		for i, v := range key.Args {
-			if !IsAny(v) {
-				key.Args[i] = args[i]
-			}
-		}
-		return KeyOf(key)
-	}
 	if len(pattern.Args) != h.Program.Relations[pattern.Relation].Arity() {
 		return nil
 	}
-	columns := project(slices.Repeat([]datalog.Value{datalog.Int(0)}, len(pattern.Args)))
+	columns := boundColumns(pattern)
 	if h.indexes[columns] == nil {
 		index := map[TupleAt][]eval.FactID{}
 		for _, f := range slices.SortedFunc(slices.Values(all), h.compareFacts) {
-			key := project(h.Run.Args(f))
+			key := project(pattern, h.Run.Args(f))
 			index[key] = append(index[key], f)
 		}
 		h.indexes[columns] = index
 	}
 	return slices.Clip(h.indexes[columns][KeyOf(pattern)])
+}
+
+// project returns the key of the pattern with the same wildcards that matches a tuple.
+func project(pattern datalog.Fact, args []datalog.Value) TupleAt {
+	pattern.Args = slices.Clone(pattern.Args)
+	for i, v := range pattern.Args {
+		if !IsAny(v) {
+			pattern.Args[i] = args[i]
+		}
+	}
+	return KeyOf(pattern)
+}
+
+// boundColumns returns the same key for patterns that differ only in their values.
+func boundColumns(pattern datalog.Fact) TupleAt {
+	return project(pattern, slices.Repeat([]datalog.Value{datalog.Int(0)}, len(pattern.Args)))
 }
 
 func (h *History) compareFacts(a, b eval.FactID) int {

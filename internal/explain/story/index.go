@@ -29,6 +29,7 @@ type Index struct {
 	collected     map[eval.FactID]*reads
 	gains         map[eval.FactID]*Step
 	ticks         map[*Step]bool
+	struck        traffic // of the latest counterexample of [Index.Strikes]
 }
 
 func newIndex(ctx context.Context, run *eval.Run, deliveries fates, conflict *[]Claim) *Index {
