@@ -35,7 +35,7 @@ func (w *World) Outlook(ctx context.Context, f Judged) (o Outlook) {
 		return o
 	}
 	if !slices.ContainsFunc(f.Violated, func(v Violation) bool { return v.Final(p) }) {
-		o.Clears = w.clears(ctx, f.Scenario)
+		o.Clears = w.clears(ctx, f)
 	}
 	if first := f.Violated[0]; p.TransientOf(first.Fact) != nil {
 		o.Starved = w.starved(ctx, f.Scenario, first)
@@ -47,13 +47,25 @@ func (w *World) Outlook(ctx context.Context, f Judged) (o Outlook) {
 
 // clears continues a scenario without further faults or inputs. It returns the time from which the
 // invariant holds until the end of that run, or 0.
-func (w *World) clears(ctx context.Context, sc failure.Scenario) int {
+func (w *World) clears(ctx context.Context, f Judged) int {
+	// One obligation usually shows that the violation lasts, and its run is much smaller.
+	first := f.Violated[0].Fact
+	isFirst := func(o datalog.Fact) bool { return slices.Equal(o.Args, first.Args) }
+	if only := obligation.Only(w.program, first); only != w.program && w.clearsIn(ctx, only, f.Scenario, isFirst) == 0 {
+		return 0
+	}
+	return w.clearsIn(ctx, w.program, f.Scenario, nil)
+}
+
+// clearsIn is clears for the obligations of a program that counts selects, or for all if that is nil.
+func (w *World) clearsIn(ctx context.Context, p *datalog.Program, sc failure.Scenario, counts func(datalog.Fact) bool) int {
 	o := w.options
-	ev, err := eval.New(w.program, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
+	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
 	if err != nil {
 		return 0
 	}
-	run, err := obligation.Continue(ctx, ev, o.Spec, sc, o.Outcomes == FailureFree, 2*(o.Spec.EOT+extraRounds))
+	subject := obligation.Subject{Evaluator: ev, Spec: o.Spec, Scenario: sc, OnlyExpected: o.Outcomes == FailureFree, Counts: counts}
+	run, err := subject.Continue(ctx, 2*(o.Spec.EOT+extraRounds))
 	if err != nil || len(run.Overflows()) > 0 {
 		return 0
 	}

@@ -95,11 +95,13 @@ func (h *History) independent(added, removed datalog.Fact) bool {
 
 // WithPremises returns some facts and those that their views read, except configuration.
 func (h *History) WithPremises(facts []eval.FactID) (list []eval.FactID) {
+	seen := map[eval.FactID]bool{}
 	for work := slices.Clone(facts); len(work) > 0; work = work[1:] {
 		f := work[0]
-		if h.Constant[h.Run.Relation(f)] || slices.Contains(list, f) {
+		if h.Constant[h.Run.Relation(f)] || seen[f] {
 			continue
 		}
+		seen[f] = true
 		list = append(list, f)
 		if d := h.Derive(f); d != nil && d.Rule.Timing == datalog.Deductive {
 			for _, b := range d.Winners {

@@ -180,9 +180,12 @@ func (s *Schema) Deleters(relation datalog.RelID) (list []*datalog.Rule) {
 	return list
 }
 
+// needsEvent reports whether a rule reads, also through views, an event that is not stored.
 func (s *Schema) needsEvent(r *datalog.Rule) bool {
-	_, events := s.Below([]*datalog.Rule{r})
-	return slices.ContainsFunc(events, func(e datalog.RelID) bool { return !s.Stored[e] })
+	if s.eventBelow == nil {
+		s.eventBelow = s.AnyBelow(func(*datalog.Rule) bool { return false }, func(e datalog.RelID) bool { return !s.Stored[e] })
+	}
+	return s.eventBelow(r)
 }
 
 // IsMomentary reports whether a relation holds only in rounds with a message, an input or a restart.

@@ -27,6 +27,8 @@ type Schema struct {
 
 	captions map[datalog.RelID][]string // those that [Schema.Captions] has guessed
 	joins    map[columnOf][]columnOf    // nil until it needs them
+
+	eventBelow func(*datalog.Rule) bool // nil until needsEvent is called
 }
 
 // NewSchema classifies the relations of a program.

@@ -187,6 +187,12 @@ func (x *Index) loss(f eval.FactID) *Step {
 
 // readObstacles adds the steps that make the atoms of a binding fail.
 func (x *Index) readObstacles(r *reads, b facts.Binding) {
+	x.readNewObstacles(r, b, map[eval.FactID]bool{})
+}
+
+// readNewObstacles skips the ended views that it has seen, because views that share premises have
+// exponentially many paths.
+func (x *Index) readNewObstacles(r *reads, b facts.Binding, seen map[eval.FactID]bool) {
 	for i, l := range b.Rule.Body {
 		if l.Kind == datalog.Comparison || l.Atom.At > 0 {
 			continue
@@ -197,15 +203,16 @@ func (x *Index) readObstacles(r *reads, b facts.Binding) {
 			r.merge(x.read(found[0]), Cause{})
 		}
 		before := x.Find(facts.At(pattern, b.Time-1))
-		if l.Kind != datalog.Positive || found != nil || before == nil {
+		if l.Kind != datalog.Positive || found != nil || before == nil || seen[before[0]] {
 			continue
 		}
+		seen[before[0]] = true
 		if x.Stored[pattern.Relation] {
 			r.add(Cause{Step: x.loss(before[0])})
 		} else if d := x.Derive(before[0]); d != nil && d.Rule.Timing == datalog.Deductive && x.ctx.Err() == nil {
 			for _, earlier := range d.Winners {
 				earlier.Time++
-				x.readObstacles(r, earlier)
+				x.readNewObstacles(r, earlier, seen)
 			}
 			if d.Rule.Aggregates() { // the group now has another value
 				for _, other := range x.Find(facts.At(d.Winners[0].Group(), b.Time)) {

@@ -1,10 +1,12 @@
 package story_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
 	"molly/datalog"
+	"molly/internal/base/meter"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"
 )
@@ -67,4 +69,31 @@ func TestRequestReadsOnlyTheEndOfThePreviousOne(t *testing.T) {
 		causes = append(causes, c.Step)
 	}
 	checkSteps(t, s, causes, "a:pending@9")
+}
+
+// These views have over 10¹⁶ paths.
+func TestViewsThatSharePremisesAreReadOnce(t *testing.T) {
+	source := `persistent done, job; job("a")@1;
+		s0(N) :- job(N), boot(N); s1(N) :- s0(N);
+		done("b")@async :- s80(N);
+		pre("b") :- job(_); post(N) :- done(N);`
+	for i := 2; i <= 80; i++ {
+		source += fmt.Sprintf("s%d(N) :- s%d(N), s%d(N);", i, i-2, i-1)
+	}
+	if s := tell(t, runs.Of(t, source, "a,b", 4, "omit=a:b:1"), "post b"); s.Stuck == nil {
+		t.Error("the run is not stuck")
+	}
+}
+
+// The test of a stuck run follows it for four times its length, which the whole log would make too expensive.
+func TestGrowingLogIsFollowedWithLittleWork(t *testing.T) {
+	run := runs.Of(t, `persistent log;
+		log("p", T), copy("b", T)@async :- now("p", T);
+		log(N, T) :- copy(N, T);
+		pre("b", T) :- log("p", T), T < 60;
+		post(N, T) :- log(N, T);`, "p,b", 60, "omit=p:b:1")
+	s, err := story.Tell(t.Context(), run, runs.Pattern(t, run, "post b 1", 60), meter.Second/20)
+	if err != nil || s.Stuck == nil {
+		t.Errorf("the run is not found to be stuck (error: %v)", err)
+	}
 }
