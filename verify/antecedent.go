@@ -2,6 +2,7 @@ package verify
 
 import (
 	"slices"
+	"sync"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -21,11 +22,14 @@ func (p Pattern) Matches(args []datalog.Value) bool {
 	return true
 }
 
-// Exercised returns the condition under which an execution makes a `never` rule non-vacuous. The
-// callback ever must return the condition that a relation has a matching tuple at some time.
-func Exercised(p *datalog.Program, r *datalog.Rule, c *circuit.Circuit, ever func(datalog.RelID, Pattern) circuit.Lit) circuit.Lit {
-	n := &antecedents{program: p, circuit: c, precise: true, ever: ever}
-	return n.solve().exercised(r)
+// Ever returns the condition that a relation has a matching tuple at some time.
+type Ever func(datalog.RelID, Pattern) circuit.Lit
+
+// Exercised returns a function for the condition under which an execution makes a `never` rule
+// non-vacuous. Its first call analyzes all rules, so use one function for all of them.
+func Exercised(p *datalog.Program, c *circuit.Circuit, ever Ever) func(*datalog.Rule) circuit.Lit {
+	solved := sync.OnceValue((&antecedents{program: p, circuit: c, precise: true, ever: ever}).solve)
+	return func(r *datalog.Rule) circuit.Lit { return solved().exercised(r) }
 }
 
 // antecedents holds the conditions under which each premise of a `never` rule matches some tuple at
@@ -37,12 +41,12 @@ type antecedents struct {
 	eot     int
 	lineage *eval.Lineage
 	circuit *circuit.Circuit
-	ever    func(datalog.RelID, Pattern) circuit.Lit // a matching tuple holds at some time
-	precise bool                                     // use the stricter check described at premise
-	state   []bool                                   // by relation: it is part of the protocol's state
-	banned  []bool                                   // by relation: a tuple alone can derive `never`
-	rules   [][]*datalog.Rule                        // by head
-	order   []datalog.RelID                          // the relations with an equation, premises first
+	ever    Ever
+	precise bool              // use the stricter check described at premise
+	state   []bool            // by relation: it is part of the protocol's state
+	banned  []bool            // by relation: a tuple alone can derive `never`
+	rules   [][]*datalog.Rule // by head
+	order   []datalog.RelID   // the relations with an equation, premises first
 
 	nonempty, matched map[datalog.RelID]circuit.Lit // for the relations that `never` depends on
 }
@@ -184,8 +188,8 @@ func (n *antecedents) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
 	if !n.precise {
 		return n.matched[a.Relation]
 	}
-	observed := !n.state[a.Relation] && slices.ContainsFunc(n.program.Rules, func(d datalog.Rule) bool {
-		return d.Head.Relation == a.Relation && d.Timing == datalog.Deductive
+	observed := !n.state[a.Relation] && slices.ContainsFunc(n.rules[a.Relation], func(d *datalog.Rule) bool {
+		return d.Timing == datalog.Deductive
 	})
 	atoms, occurrences := 0, 0
 	for _, l := range r.Body {

@@ -99,6 +99,7 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 }
 
 func (c *conclusion) results(bounded bool) (list []Result) {
+	exercised := c.known.samples.exercised(c.problem.Program)
 	for _, q := range c.problem.Program.Invariants() {
 		r := Result{Name: q.Name}
 		if bounded {
@@ -117,7 +118,7 @@ func (c *conclusion) results(bounded bool) (list []Result) {
 			r = Result{Name: q.Name, Strength: Undecided}
 		case r.holds():
 			r.Strength = Certified
-		case c.known.violations == nil && c.known.samples.exercise(c.problem.Program, q) && !r.isTrivial(c.problem.Program):
+		case c.known.violations == nil && exercised(q) && !r.isTrivial(c.problem.Program):
 			r.Strength = Sampled
 		case r.Exact != nil || (c.known.violations == nil && c.known.sampled().Runs > 0):
 			r.Strength = Unexercised

@@ -48,8 +48,9 @@ func (x *samples) prepare(p *datalog.Program) {
 	for i := range p.Rules {
 		x.written = append(x.written, clause.IsWritten(p, &p.Rules[i]))
 	}
+	exercised := x.exercised(p)
 	for _, q := range p.Invariants() {
-		x.exercise(p, q) // only to collect its premises
+		exercised(q) // only to collect its premises
 	}
 	for _, s := range counter.Sequences(p) {
 		x.sequences = append(x.sequences, &observedSequence{Sequence: s})
@@ -62,23 +63,25 @@ func (x *samples) sequencesOf(p *datalog.Program) []*observedSequence {
 	return x.sequences
 }
 
-// exercise reports whether the runs make an invariant non-vacuous. As in a verdict, each premise of a never rule
-// may match in a different run.
-func (x *samples) exercise(p *datalog.Program, q datalog.Property) bool {
-	if q.Kind != datalog.NeverProperty {
-		return x.matches(premise{relation: p.Pre, name: q.Name, accepts: q.Has})
-	}
-	ever := func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
+// exercised returns a function that reports whether the runs so far make an invariant non-vacuous. As in a verdict,
+// each premise of a never rule may match in a different run.
+func (x *samples) exercised(p *datalog.Program) func(datalog.Property) bool {
+	when := verify.Exercised(p, circuit.New(), func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
 		if x.matches(premise{relation: id, name: datalog.FormatTuple("", pattern), accepts: pattern.Matches}) {
 			return circuit.True
 		}
 		return circuit.False
+	})
+	return func(q datalog.Property) bool {
+		if q.Kind != datalog.NeverProperty {
+			return x.matches(premise{relation: p.Pre, name: q.Name, accepts: q.Has})
+		}
+		all := true
+		for _, r := range p.RulesOf(q) {
+			all = when(r) == circuit.True && all
+		}
+		return all
 	}
-	all := true
-	for _, r := range p.RulesOf(q) {
-		all = verify.Exercised(p, r, circuit.New(), ever) == circuit.True && all
-	}
-	return all
 }
 
 // matches reports whether a run has matched a premise. The first call makes later runs look for it.

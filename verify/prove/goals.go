@@ -22,7 +22,7 @@ type goal struct {
 
 // addGoals builds the goals of all properties, given the tuples that must hold at EOT.
 func (s *system) addGoals(run *eval.Round, required []eval.Conditional) {
-	c, p := s.Circuit, s.Program
+	c, p, exercised := s.Circuit, s.Program, s.exercised(run)
 	for _, q := range append(p.Invariants(), p.Claims()...) {
 		var lit circuit.Lit
 		switch q.Kind {
@@ -30,7 +30,7 @@ func (s *system) addGoals(run *eval.Round, required []eval.Conditional) {
 			lit = s.Some(required, q.Has)
 		case datalog.NeverProperty:
 			for _, r := range p.RulesOf(q) {
-				s.goals = append(s.goals, s.exercised(run, q, r))
+				s.goals = append(s.goals, exercised(q, r))
 			}
 			lit = circuit.True
 		default:
@@ -44,37 +44,42 @@ func (s *system) addGoals(run *eval.Round, required []eval.Conditional) {
 	}
 }
 
-// exercised returns the goal that the rounds so far make a `never` rule non-vacuous.
-func (s *system) exercised(run *eval.Round, q datalog.Property, r *datalog.Rule) goal {
-	if _, found := s.Program.Unmatchable(r, s.Nodes); found {
-		return goal{Property: q, lit: circuit.False}
-	}
-	g := goal{Property: q, rule: r, atoms: map[string]circuit.Lit{}}
+// exercised returns a function for the goal that the rounds so far make a `never` rule non-vacuous.
+func (s *system) exercised(run *eval.Round) func(datalog.Property, *datalog.Rule) goal {
+	atoms := map[string]circuit.Lit{}
 	seen := func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
 		atom := datalog.FormatTuple(s.Program.Relations[relation].Name, pattern)
-		s.model.labelSeen("[seen "+atom+"]", relation, pattern)
-		g.atoms[atom] = s.Ever("[seen "+atom+"]", s.Some(run.Tuples(relation), pattern.Matches))
-		return g.atoms[atom]
+		if _, known := atoms[atom]; !known {
+			s.model.labelSeen("[seen "+atom+"]", relation, pattern)
+			atoms[atom] = s.Ever("[seen "+atom+"]", s.Some(run.Tuples(relation), pattern.Matches))
+		}
+		return atoms[atom]
 	}
-	verify.Exercised(s.Program, r, s.Circuit, seen) // stored certificates have these latches
-	g.lit = s.model.exercisedWhen(r, s.Circuit, seen)
-	if _, dead := s.Program.CannotFire(r, s.Nodes, s.Spec); dead { // stored certificates have the latches above
-		return goal{Property: q, lit: circuit.False}
+	addLatches, when := verify.Exercised(s.Program, s.Circuit, seen), s.model.exercisedWhen(s.Circuit, seen)
+	return func(q datalog.Property, r *datalog.Rule) goal {
+		if _, found := s.Program.Unmatchable(r, s.Nodes); found {
+			return goal{Property: q, lit: circuit.False}
+		}
+		addLatches(r) // stored certificates have them, also for a rule that cannot fire
+		lit := when(r)
+		if _, dead := s.Program.CannotFire(r, s.Nodes, s.Spec); dead {
+			return goal{Property: q, lit: circuit.False}
+		}
+		return goal{Property: q, lit: s.Circuit.And(lit, s.CanEnd), rule: r, atoms: atoms}
 	}
-	g.lit = s.Circuit.And(g.lit, s.CanEnd)
-	return g
 }
 
 // exercisedWhen is [verify.Exercised] for the rules that a bounded search sees. Those of the network
 // would turn every message into protocol state.
-func (m *model) exercisedWhen(
-	r *datalog.Rule, c *circuit.Circuit, ever func(datalog.RelID, verify.Pattern) circuit.Lit,
-) circuit.Lit {
+func (m *model) exercisedWhen(c *circuit.Circuit, ever verify.Ever) func(*datalog.Rule) circuit.Lit {
 	added := func(l datalog.Literal) bool { return int(l.Atom.Relation) >= len(m.Source.Relations) }
-	if !m.Spec.Async || slices.ContainsFunc(r.Body, added) {
-		return verify.Exercised(m.Program, r, c, ever)
+	inProgram, inSource := verify.Exercised(m.Program, c, ever), verify.Exercised(m.Source, c, ever)
+	return func(r *datalog.Rule) circuit.Lit {
+		if !m.Spec.Async || slices.ContainsFunc(r.Body, added) {
+			return inProgram(r)
+		}
+		return inSource(r)
 	}
-	return verify.Exercised(m.Source, r, c, ever)
 }
 
 // exercisedSeparately reports whether each premise of a `never` rule matches in some execution.
@@ -85,5 +90,5 @@ func (s *system) exercisedSeparately(g goal, reachable func(circuit.Lit) bool) b
 		}
 		return circuit.False
 	}
-	return s.model.exercisedWhen(g.rule, circuit.New(), ever) == circuit.True
+	return s.model.exercisedWhen(circuit.New(), ever)(g.rule) == circuit.True
 }

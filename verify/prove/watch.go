@@ -84,11 +84,24 @@ func watchAny(id datalog.RelID, matches func([]datalog.Value) bool) interleave.W
 }
 
 func (x *watcher) watchGoals() {
+	c, atoms := circuit.New(), map[string]atom{}
+	exercised := x.exercisedWhen(c, func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
+		if x.cannotExercise(id) {
+			return circuit.False
+		}
+		name := datalog.FormatTuple(x.Program.Relations[id].Name, pattern)
+		atoms[name] = atom{id, pattern}
+		return c.Var(failure.Choose(name, 0, 0))
+	})
 	for _, q := range append(x.Program.Invariants(), x.Program.Claims()...) {
 		switch q.Kind {
 		case datalog.NeverProperty:
 			for _, r := range x.Program.RulesOf(q) {
-				x.goals = append(x.goals, x.exercises(q, r))
+				lit := circuit.False
+				if _, dead := x.Program.CannotFire(r, x.Nodes, x.Spec); !dead {
+					lit = exercised(r)
+				}
+				x.goals = append(x.goals, x.watchCondition(q, c, lit, atoms))
 			}
 			x.goals = append(x.goals, watchedGoal{Property: q, holds: func(interleave.Mask) bool { return true }})
 		case datalog.SometimesProperty:
@@ -99,19 +112,8 @@ func (x *watcher) watchGoals() {
 	}
 }
 
-// exercises returns the goal that a run makes a never rule non-vacuous.
-func (x *watcher) exercises(q datalog.Property, r *datalog.Rule) watchedGoal {
-	c, lit, atoms := circuit.New(), circuit.False, map[string]atom{}
-	if _, found := x.Program.CannotFire(r, x.Nodes, x.Spec); !found {
-		lit = x.exercisedWhen(r, c, func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
-			if x.cannotExercise(id) {
-				return circuit.False
-			}
-			name := datalog.FormatTuple(x.Program.Relations[id].Name, pattern)
-			atoms[name] = atom{id, pattern}
-			return c.Var(failure.Choose(name, 0, 0))
-		})
-	}
+// watchCondition returns the goal that lit holds. Each of its variables has the name of an atom, and holds once that has matched.
+func (x *watcher) watchCondition(q datalog.Property, c *circuit.Circuit, lit circuit.Lit, atoms map[string]atom) watchedGoal {
 	g, variables := watchedGoal{Property: q}, map[int]failure.Fault{}
 	for _, node := range c.Cone(lit) {
 		if f, isVariable := c.Fault(node); isVariable {

@@ -38,6 +38,7 @@ var rows = []row{
 	{"verify", "vertices of a closure", closure.spec, 142, 448, 10, "", "molly verify s.ded", "certified"},
 	{"verify", "facts", facts.spec, 10_000, 100_000, 10, "", "molly verify s.ded", "certified"},
 	{"verify", "keys", batch, 300, 3000, 10, "", "molly verify s.ded", "certified"},
+	{"verify", "invariants and claims", properties, 30, 300, 10, "", "molly verify s.ded", "certified"},
 	{"verify", "rounds of a growing log", journal, 95, 300, 10, "", "molly verify s.ded", "Cause"},
 	{"verify", "rules of a cause", stages, 100, 1000, 10, "", "molly verify s.ded", "Cause"},
 	{"verify/JSON", "rules of a cause", stages, 100, 1000, 10, "", "molly verify s.ded --json", `"cause"`},

@@ -125,6 +125,19 @@ post(M, K) :- item(M, K);
 ` + repeat(n, `item("p", %[1]d)@1;`)
 }
 
+// properties is like batch with one backup, but has an invariant and a claim for each key.
+func properties(n int) string {
+	return `// molly: nodes=p,a eot=5 eff=3 crashes=0
+persistent item, acked;
+put("a", K)@async :- item("p", K), notin acked("p", K);
+item(N, K) :- put(N, K);
+ack("p", K)@async :- put(_, K);
+acked(N, K) :- ack(N, K);
+` + repeat(n, `item("p", %[1]d)@1;
+never("early %[1]d") :- acked("p", %[1]d), notin item("a", %[1]d);
+sometimes("done %[1]d") :- acked("p", %[1]d);`)
+}
+
 // inputs has n optional writes, each of which is sent once.
 func inputs(n int) string {
 	return fmt.Sprintf(`// molly: nodes=p,b eot=5 eff=3 crashes=0
