@@ -47,7 +47,7 @@ func (o *memo) writes(id datalog.RelID) {
 // the tables of o, on the nodes that are down, and on epoch.
 func (m *machine) reuse(o *memo, time, epoch int, compute func()) {
 	key := m.memoKey(o, time, epoch)
-	m.tick(1 + len(key)/16) // comparing a version costs far less than a step of a join
+	m.tick(1 + len(key)/16)                                // comparing a version costs far less than a step of a join
 	if slices.Equal(key, o.key) && len(m.overflows) == 0 { // an overflow is reported in each round
 		for i, head := range o.heads {
 			m.table(head, time).borrow(o.result[i])
