@@ -192,18 +192,24 @@ func (m *machine) choices(r *rule, a datalog.Aggregate, members []member, column
 
 // distinct lists an aggregate column's values, each with the condition that a binding has it.
 func (m *machine) distinct(members []member, column int) []choice {
-	var order []valueID
-	lits := map[valueID][]circuit.Lit{}
+	values := tupleSet{arity: 1}
+	var lits [][]circuit.Lit // by value; in a run, every binding holds
 	for _, b := range members {
-		v := m.group.row[b.columns+column]
-		if _, seen := lits[v]; !seen {
-			order = append(order, v)
+		i, added := values.add(m.group.row[b.columns+column:][:1])
+		if m.constant {
+			continue
 		}
-		lits[v] = append(lits[v], m.firings[b.firing].lit)
+		if added {
+			lits = append(lits, nil)
+		}
+		lits[i] = append(lits[i], m.firings[b.firing].lit)
 	}
-	out := make([]choice, len(order))
-	for i, v := range order {
-		out[i] = choice{v, m.circuit.Or(lits[v]...)}
+	out := make([]choice, values.n)
+	for i, v := range values.cols {
+		out[i] = choice{v, circuit.True}
+		if !m.constant {
+			out[i].lit = m.circuit.Or(lits[i]...)
+		}
 	}
 	return out
 }

@@ -25,6 +25,9 @@
 // Imieliński and Lipski, or provenance over Boolean functions. Negation is exact because a
 // stratum's literals are final before a later stratum negates them.
 //
+// [Evaluator.RunCompact] records no derivations, and its rounds share the tables that do not change
+// (compact.go, reuse.go).
+//
 // recursion.go rules out facts that only support each other, aggregate.go handles symbolic
 // aggregates, and overflow.go detects overflow.
 //

@@ -17,7 +17,9 @@ type tupleSet struct {
 	arity int
 	n     int
 	cols  []valueID
-	slots []int32 // hash table with open addressing: a tuple's index plus 1, or 0 if free
+	// slots is a hash table with open addressing. The bits of an entry that could select a slot have a tuple's index
+	// plus 1, or 0 if it is free. The others are those of the tuple's hash, which saves reading most other tuples.
+	slots []uint32
 }
 
 func (s *tupleSet) row(i int) []valueID {
@@ -26,33 +28,33 @@ func (s *tupleSet) row(i int) []valueID {
 
 // find returns the number of tuple t, or -1.
 func (s *tupleSet) find(t []valueID) int {
-	i, _ := s.probe(t)
+	i, _, _ := s.probe(t)
 	return i
 }
 
-// probe is like find. For a missing tuple of a set that is not small, it also returns the slot to put it in.
-func (s *tupleSet) probe(t []valueID) (i int, free uint32) {
+// probe is like find. For a missing tuple of a set that is not small, it also returns its slot and hash.
+func (s *tupleSet) probe(t []valueID) (i int, free, hash uint32) {
 	if s.n <= small {
 		for i := range s.n {
 			if slices.Equal(s.row(i), t) {
-				return i, 0
+				return i, 0, 0
 			}
 		}
-		return -1, 0
+		return -1, 0, 0
 	}
-	mask := uint32(len(s.slots) - 1)
-	h := hashTuple(t) & mask
-	for ; s.slots[h] != 0; h = (h + 1) & mask {
-		if i := int(s.slots[h] - 1); i < s.n && slices.Equal(s.row(i), t) {
-			return i, 0
+	mask, hash := uint32(len(s.slots)-1), hashTuple(t)
+	for free = hash & mask; s.slots[free] != 0; free = (free + 1) & mask {
+		entry := s.slots[free]
+		if i := int(entry&mask) - 1; (entry^hash)&^mask == 0 && i < s.n && slices.Equal(s.row(i), t) {
+			return i, 0, 0
 		}
 	}
-	return -1, h
+	return -1, free, hash
 }
 
 // add inserts t unless it is there, and returns its number.
 func (s *tupleSet) add(t []valueID) (i int, added bool) {
-	i, free := s.probe(t)
+	i, free, hash := s.probe(t)
 	if i >= 0 {
 		return i, false
 	}
@@ -63,7 +65,7 @@ func (s *tupleSet) add(t []valueID) (i int, added bool) {
 	case s.n == small+1 || 2*s.n > len(s.slots):
 		s.rehash()
 	default:
-		s.slots[free] = int32(s.n)
+		s.slots[free] = s.entry(s.n-1, hash)
 	}
 	return s.n - 1, true
 }
@@ -77,7 +79,7 @@ func (s *tupleSet) rehash() {
 		s.slots = s.slots[:size]
 		clear(s.slots)
 	} else {
-		s.slots = make([]int32, size)
+		s.slots = make([]uint32, size)
 	}
 	for i := range s.n {
 		s.place(i)
@@ -85,12 +87,16 @@ func (s *tupleSet) rehash() {
 }
 
 func (s *tupleSet) place(i int) {
-	mask := uint32(len(s.slots) - 1)
-	h := hashTuple(s.row(i)) & mask
+	mask, hash := uint32(len(s.slots)-1), hashTuple(s.row(i))
+	h := hash & mask
 	for s.slots[h] != 0 {
 		h = (h + 1) & mask
 	}
-	s.slots[h] = int32(i + 1)
+	s.slots[h] = s.entry(i, hash)
+}
+
+func (s *tupleSet) entry(i int, hash uint32) uint32 {
+	return hash&^uint32(len(s.slots)-1) | uint32(i+1)
 }
 
 // reset empties the set and keeps its memory.

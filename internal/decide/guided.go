@@ -51,8 +51,8 @@ func (s *setup) guidedOptions() guided.Options {
 	return o
 }
 
-// applies reports whether guided runs apply. They wait for one random run, because their engine cannot
-// interrupt a single step, and the ordinary evaluator has then shown that the steps are of a sane size.
+// applies reports whether guided runs apply. They wait for one random run, because their engine can only
+// abandon a long step, and the ordinary evaluator has then shown that the steps are of a sane size.
 func (g *guide) applies() bool { return g.known.random.Runs > 0 && g.engine() != nil }
 
 // run continues the guided runs until one violates an invariant or the context ends. It reports
