@@ -42,7 +42,7 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		list = append(list, p.warning(at, name, "no-node",
 			fmt.Sprintf("the %s %s is located at %v, which is not a node", kind, name, location), hint))
 	}
-	for _, f := range exchangedFacts(slices.Concat(p.loaded.Facts, p.loaded.Lasting), nodes) {
+	for _, f := range exchangedFacts(p.loaded, nodes) {
 		if name := p.loaded.SourceName(f.Relation); !seen[f.Args[0].Text()] {
 			seen[f.Args[0].Text()] = true
 			list = append(list, p.warning(f.Pos, name, "no-node",
@@ -56,7 +56,7 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		}
 	}
 	for _, facts := range [][]datalog.Fact{p.loaded.Facts, p.loaded.Lasting} {
-		for _, f := range facts {
+		for f := range p.AllFacts() {
 			check("fact", f.Relation, f.Args[0], f.Pos)
 		}
 	}
@@ -72,7 +72,7 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 
 // exchangedFacts finds the facts that have a node not in the first column, but in one in which the facts of
 // their relation that are located at nodes have none.
-func exchangedFacts(facts []datalog.Fact, nodes []string) (list []datalog.Fact) {
+func exchangedFacts(p *datalog.Program, nodes []string) (list []datalog.Fact) {
 	isNode := func(v datalog.Value) bool { return v.Type() == datalog.Text && slices.Contains(nodes, v.Text()) }
 	type column struct {
 		relation datalog.RelID
@@ -80,7 +80,7 @@ func exchangedFacts(facts []datalog.Fact, nodes []string) (list []datalog.Fact) 
 	}
 	// These count the facts that are located at a node, and the nodes in their columns.
 	located, withNode := map[datalog.RelID]int{}, map[column]int{}
-	for _, f := range facts {
+	for f := range p.AllFacts() {
 		if !isNode(f.Args[0]) {
 			continue
 		}
@@ -91,7 +91,7 @@ func exchangedFacts(facts []datalog.Fact, nodes []string) (list []datalog.Fact) 
 			}
 		}
 	}
-	for _, f := range facts {
+	for f := range p.AllFacts() {
 		i := slices.IndexFunc(f.Args, isNode)
 		if i > 0 && located[f.Relation] > 0 && withNode[column{f.Relation, i}] == 0 {
 			list = append(list, f)

@@ -192,3 +192,15 @@ func TestCompactRunsCostWhatChanges(t *testing.T) {
 		}
 	}
 }
+
+// No rule reads the table, but adding its facts takes time in every run of a search.
+func TestBaseFactsAreCharged(t *testing.T) {
+	const rows = 2000
+	for _, suffix := range []string{"@2", "@2.."} {
+		var work meter.Work
+		_, err := tableSpec(t, rows, suffix, "").Run(meter.Counting(t.Context(), &work), failure.Spec{EOT: 2}, nil)
+		if err != nil || work < rows {
+			t.Errorf("%s: the work is %d, and the error %v", suffix, work, err)
+		}
+	}
+}

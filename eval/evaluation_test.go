@@ -332,8 +332,8 @@ func TestBytes(t *testing.T) {
 		words += len(x.cols) + len(x.slots) + len(x.ids)
 		for _, i := range x.indexes {
 			if i != nil {
-				words += len(i.first) + len(i.last) + len(i.next)
-				indexes += len(i.first)
+				words += 3*len(i.slots) + len(i.next)
+				indexes += len(i.slots)
 			}
 		}
 	}
