@@ -56,7 +56,7 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		}
 	}
 	for _, facts := range [][]datalog.Fact{p.loaded.Facts, p.loaded.Lasting} {
-		for f := range p.AllFacts() {
+		for _, f := range facts {
 			check("fact", f.Relation, f.Args[0], f.Pos)
 		}
 	}
