@@ -36,6 +36,7 @@
 //	Under, Allowing           change the failure model, or widen it to admit given faults
 //	UnderForRun               change the failure model without listing the inputs of other runs
 //	Run, RunAtEOT             execute one scenario
+//	RunCompact                execute it without recording derivations
 //	Goal, View                parse a tuple pattern, or select relations by name
 //	Explain, ExplainKnown     explain why a tuple holds, or does not hold, in a run
 //	Draw                      draw a run as a space-time diagram

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
