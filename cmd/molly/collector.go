@@ -31,13 +31,13 @@ func relaxCollectorForMutants() (restore func()) {
 	return func() { debug.SetGCPercent(usual) }
 }
 
-// manyFacts is the number of facts from which the loader leaves tens of megabytes of garbage.
-const manyFacts = 250_000
+// largeLoad is the number of facts from which the loader leaves tens of megabytes of garbage.
+const largeLoad = 250_000
 
 // releaseLoader returns the loader's memory to the system. The collector would otherwise keep it until the heap
 // has doubled, and its small objects could not make room for the long lists of an evaluation.
 func releaseLoader(p *molly.Program) {
-	if len(p.Datalog().Facts) >= manyFacts {
+	if len(p.Datalog().Facts) >= largeLoad {
 		debug.FreeOSMemory()
 	}
 }
