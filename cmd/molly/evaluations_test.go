@@ -19,10 +19,10 @@ func TestEvaluations(t *testing.T) {
 		command                  string
 		evaluators, spaces, runs int
 	}{
-		{"verify delivery/simple", 7, 1, 12}, // one of each runs the counterexample for longer
-		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 15, 1, 29},
+		{"verify delivery/simple", 7, 1, 12},                                  // one of each runs the counterexample for longer
+		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 11, 1, 21}, // the page reuses the cause,
 		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 6, 1, 12},
-		{"report delivery/simple -o DIR/c", 15, 1, 31}, // its header states whether the run recovers
+		{"report delivery/simple -o DIR/c", 11, 1, 23}, // its header states whether the run recovers
 		{"run delivery/simple --omit a:b:1", 1, 0, 1},
 		{"explain delivery/simple --omit a:b:1", 5, 1, 9},
 		{"hazard delivery/simple", 1, 1, 3},

@@ -394,6 +394,7 @@ func TestNamedTests(t *testing.T) {
 		"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry",
 		"verify", "verify/prove", "verify/prove/internal/interleave",
 		"verify/prove/internal/translate", "verify/prove/internal/validate",
+		"provenance", "internal/explain/story", "internal/spec/obligation",
 		"eval/internal/mutex", "internal/dev/sugar",
 		"internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl",
 		"internal/tolerance", "internal/explain/linear", "internal/explain/support",
