@@ -78,7 +78,7 @@ func (b *builder) isMember(c *story.Step, group []*story.Step) bool {
 // contract gives the milestones their messages and inputs, and adds the junctions between them.
 //
 // A message or an input is cited only once, so the passes go from the most direct explanation to the most
-// remote. Junctions merge before the last three passes, because those add exactly the steps that give a flaw
+// remote. Junctions merge before the last four passes, because those add exactly the steps that give a flaw
 // away, and these must stay.
 func (b *builder) contract() {
 	b.addObserved()
@@ -91,6 +91,7 @@ func (b *builder) contract() {
 	}
 	b.addQuorums()
 	b.mergeJunctions()
+	b.addDeadlines()
 	b.addDissent()
 	b.addLateMessages()
 	b.addInputs()

@@ -123,11 +123,15 @@ func (g *graph) isArrival(s *story.Step) bool {
 }
 
 // enablers returns the premise of a step that comes last, with the others of its relation. They are
-// a trigger or a quorum.
+// a trigger or a quorum. A deadline that the step waits for comes last, unless an event prompts the step.
 func (g *graph) enablers(s *story.Step) []*story.Step {
 	causes := slices.DeleteFunc(g.premises(s), g.isInitial)
 	if len(causes) == 0 {
 		return nil
+	}
+	isPrompt := func(c *story.Step) bool { return g.isArrival(c) && readable(c) == s.Time }
+	if deadlines := g.passedDeadlines(s); len(deadlines) > 0 && !slices.ContainsFunc(causes, isPrompt) {
+		return deadlines
 	}
 	members := map[datalog.RelID]int{}
 	for _, c := range causes {

@@ -43,7 +43,7 @@ func project(s *story.Story) *builder {
 		b.addConflict()
 	}
 	for _, step := range s.Steps {
-		if step.Still().Merges {
+		if step.Still().Merges || step.Refusal().Withholds != nil {
 			b.addHistory(step)
 		}
 	}

@@ -55,8 +55,8 @@ func (c *comparison) effects(start *facts.Trail) (list []Claim) {
 }
 
 // differences traces the violation of the first run, and then its messages and changes: those of the
-// derivation first, each from the latest on. A trail is nil if the second run agrees. The violation alone is
-// not enough, because the second run may have it too and recover later.
+// derivation first, each from the latest on. The guards of its waits come last. A trail is nil if the second run
+// agrees. The violation alone is not enough, because the second run may have it too and recover later.
 func (c *comparison) differences(s *Story) iter.Seq[*facts.Trail] {
 	return func(yield func(*facts.Trail) bool) {
 		if !yield(c.ofViolation(s.Violated)) {
@@ -71,6 +71,11 @@ func (c *comparison) differences(s *Story) iter.Seq[*facts.Trail] {
 				continue
 			}
 			if !yield(c.ofViolation(Claim{Fact: step.Tuple, Holds: s.Index.Has(step.Tuple)})) {
+				return
+			}
+		}
+		for _, wait := range s.ShownWaits() {
+			if !yield(c.OfGuard(wait.Guard)) {
 				return
 			}
 		}

@@ -67,6 +67,8 @@ type LackDetail struct {
 type RefusalDetail struct {
 	Others  []*facts.Guard // the premises that fail in other rules for the tuple
 	Ignored bool           // the Trigger has no effect at all
+	// Withholds is set if a rerun confirms that a guard keeps a tuple absent on which the conflict depends.
+	Withholds *waits.Withheld
 
 	// Lasting is set for a step of [Story.Waits]. Only those have the fields below.
 	Lasting bool

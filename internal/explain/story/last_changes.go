@@ -13,9 +13,9 @@ import (
 // last changes of the tuples that it keeps reading, whether they are present or absent.
 //
 // The conflict and the guards of the confirmed waits read the blocking state. The other premises of those
-// rules, the rules that send the loop's messages, and the closest attempts read more. Much of that is timers,
-// so only the state that never changes again counts.
-func (b *builder) findLastChanges(attempts []waits.Wait) {
+// rules, the rules that send the loop's messages, the closest attempts, and the guards that have closed a
+// way to the goal read more. Much of that is timers, so only the state that never changes again counts.
+func (b *builder) findLastChanges(attempts, closed []waits.Wait) {
 	s := b.story
 	blocking, other := &reads{}, &reads{}
 	for _, c := range s.Conflict {
@@ -34,6 +34,9 @@ func (b *builder) findLastChanges(attempts []waits.Wait) {
 				other.merge(b.blockingReads(g), Cause{})
 			}
 		}
+	}
+	for _, w := range closed {
+		other.merge(b.guardReads(w.Guard), Cause{})
 	}
 	for _, m := range b.Messages {
 		if m.Time >= s.Violated.Time-s.Stuck.Period && slices.ContainsFunc(s.Stuck.Messages, m.IsTurnOf) {

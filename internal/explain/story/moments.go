@@ -64,12 +64,12 @@ func (b *builder) listRun() {
 			b.story.Moments = append(b.story.Moments, m)
 		}
 	}
-	slices.SortFunc(b.story.Moments, func(p, q *Moment) int {
-		return cmp.Or(p.Time-q.Time, cmp.Compare(p.Node, q.Node))
-	})
+	slices.SortFunc(b.story.Moments, compareMoments)
 	b.fold(b.story.Moments)
 	b.indexRun()
 }
+
+func compareMoments(p, q *Moment) int { return cmp.Or(p.Time-q.Time, cmp.Compare(p.Node, q.Node)) }
 
 // indexRun records the setbacks and the repetitions of the whole run.
 func (b *builder) indexRun() {

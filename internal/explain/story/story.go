@@ -119,6 +119,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact, rerunWork m
 		b.connectFaults,
 		b.findLastRemovals,
 		b.linkRemarks,
+		b.followAbsences, // those that no remark explains
 		b.linkFutileRetries,
 		b.markChains,  // again, for the roots that faults and remarks add
 		b.hideDetails, // before the levels, because a hidden step adds no distance

@@ -15,27 +15,32 @@ func (b *builder) findWaits() {
 	if !b.progress() {
 		return
 	}
-	question := waits.Question{
-		History: b.History, Goal: s.Violated.Fact, Transient: s.Transient, Needs: b.needs(), Period: 1,
-		Underway: func(g *facts.Guard) bool { return b.underwayFor(g) != nil },
-		InVain:   b.inVain, Work: b.rerunWork,
-	}
-	if s.Loop != nil {
-		question.Period = s.Loop.Period
-	}
 	for i, c := range s.Conflict {
 		if !c.Holds {
 			b.linkReasons(&s.Conflict[i].Causes, b.undelivered(c.Fact), c.Time)
 		}
 	}
-	found := waits.Find(b.ctx, question)
+	found := waits.Find(b.ctx, b.question())
 	s.Stuck = found.Loop
 	for _, w := range found.Waits {
 		b.addWait(w)
 	}
 	if s.Stuck != nil {
-		b.findLastChanges(found.Attempts)
+		b.findLastChanges(found.Attempts, found.Closed)
 	}
+}
+
+func (b *builder) question() waits.Question {
+	s := b.story
+	question := waits.Question{
+		History: b.History, Goal: s.Violated.Fact, Transient: s.Transient, Needs: b.needs(), Period: 1,
+		Underway: func(g *facts.Guard) bool { return b.underwayFor(g) != nil },
+		InVain:   b.inVain, Derives: b.derivesWithin, Work: b.rerunWork,
+	}
+	if s.Loop != nil {
+		question.Period = s.Loop.Period
+	}
+	return question
 }
 
 // needs returns the missing tuples of the conflict, and then its stored ones.

@@ -54,6 +54,7 @@ type Wait struct {
 	Others  int          // the further messages of its relation that are delivered with it
 
 	origin *facts.Guard // of a near miss: that of the first attempt on its path from the goal, or nil
+	timer  int          // of a block: the rounds for which its guard must pass before the rule fires
 }
 
 // Need is a tuple whose change would bring a run closer to its goal.
@@ -76,7 +77,9 @@ type Question struct {
 	Underway func(*facts.Guard) bool
 	// InVain reports whether the head that a guard prevents comes about anyway.
 	InVain func(*facts.Guard, datalog.Fact) bool
-	Work   meter.Work // the limit of all tests
+	// Derives reports whether a node sends or has a tuple of a pattern in some rounds.
+	Derives func(node string, pattern datalog.Fact, first, last int) bool
+	Work    meter.Work // the limit of all tests
 }
 
 // Result is the answer to a [Question].
@@ -85,6 +88,8 @@ type Result struct {
 	Waits []Wait // the confirmed ones, or else the near misses
 	// Attempts are all the closest attempts at the goal, if the run is stuck and no wait is confirmed.
 	Attempts []Wait
+	// Closed are the guards on the way to the goal that a stuck run has passed, and no longer does.
+	Closed []Wait
 }
 
 // DefaultWork is the usual Question.Work.
@@ -119,22 +124,24 @@ func Find(ctx context.Context, question Question) Result {
 	if !q.findLoop() {
 		return Result{Waits: q.nearMisses(q.closestAttempts(ctx), Untested)}
 	}
-	if found := q.testRules(); found != nil {
-		return Result{Loop: q.loop, Waits: found}
+	closed := q.closedBlocks()
+	if found := q.testRules(closed); found != nil {
+		return Result{Loop: q.loop, Waits: found, Closed: closed}
 	}
 	attempts := q.closestAttempts(ctx)
 	if found := q.confirm(q.options(attempts)); found != nil {
-		return Result{Loop: q.loop, Waits: []Wait{found[0].Wait}}
+		return Result{Loop: q.loop, Waits: []Wait{found[0].Wait}, Closed: closed}
 	}
 	if testing.Err() != nil {
-		return Result{q.loop, q.nearMisses(attempts, Untested), attempts}
+		return Result{q.loop, q.nearMisses(attempts, Untested), attempts, closed}
 	}
 	attempts = slices.DeleteFunc(attempts, func(w Wait) bool { return w.Guard.Option != nil })
-	return Result{q.loop, q.nearMisses(attempts, Unconfirmed), attempts}
+	return Result{q.loop, q.nearMisses(attempts, Unconfirmed), attempts, closed}
 }
 
 // testRules returns the abnormal guards that pass, or else the deepest message, or else the normal guards.
-func (q *inquiry) testRules() (list []Wait) {
+// A normal guard that has closed a way to the goal is tested in any case.
+func (q *inquiry) testRules(closed []Wait) (list []Wait) {
 	q.findHealthyRun()
 	abnormal, normal := q.guards()
 	found := q.confirm(abnormal)
@@ -143,6 +150,8 @@ func (q *inquiry) testRules() (list []Wait) {
 	}
 	if found == nil {
 		found = q.confirm(normal)
+	} else {
+		found = append(found, q.confirm(among(normal, closed))...)
 	}
 	for _, r := range found {
 		list = append(list, r.Wait)
