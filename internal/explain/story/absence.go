@@ -8,28 +8,18 @@ import (
 	"molly/internal/explain/waits"
 )
 
-// absence is a pattern without which the run would not have its conflict.
-type absence struct {
-	datalog.Fact
-	causes *[]Cause // those of the claim or step that needs it to be absent
-}
-
-// followAbsences adds the guard that withholds each absent tuple of the conflict, or one that a step of the
-// conflict negates, if a rerun confirms it. Confirmed waits take its place.
+// followAbsences adds the guard that withholds each absent tuple on which the conflict depends, if a rerun
+// confirms it. Confirmed waits take its place.
 func (b *builder) followAbsences() {
 	if len(b.story.ShownWaits()) > 0 {
 		return
 	}
-	absences := b.absences()
-	var patterns []datalog.Fact
-	for _, a := range absences {
-		patterns = append(patterns, a.Fact)
-	}
-	for _, w := range waits.Withholding(b.ctx, b.question(), patterns) {
-		s := b.withholder(w)
+	absences, readers := b.absences()
+	for _, w := range waits.Withholding(b.ctx, b.question(), absences) {
+		s := b.withholder(w.Wait)
 		s.essential = true
 		EditDetail[RefusalDetail](s).Withholds = &w
-		b.link(absences[slices.IndexFunc(patterns, w.Absent.Equal)].causes, Cause{Step: s, Absence: true})
+		b.link(readers[facts.KeyOf(w.Absent)], Cause{Step: s, Absence: true})
 		for _, write := range b.writesIn(b.guardReads(w.Guard)) {
 			b.link(&s.Causes, Cause{Step: write})
 			write.essential = write.essential || !write.isStart()
@@ -37,36 +27,49 @@ func (b *builder) followAbsences() {
 	}
 }
 
-// absences lists the absent patterns of the conflict and of its steps that no step explains yet.
-func (b *builder) absences() (list []absence) {
-	add := func(pattern datalog.Fact, causes *[]Cause) {
-		r := pattern.Relation
-		isKnown := slices.ContainsFunc(list, func(a absence) bool { return a.Equal(pattern) })
-		isRefused := slices.ContainsFunc(*causes, func(c Cause) bool { return c.Kind == Refusal && !b.story.IsGuess(c.Step) })
-		if b.IsSource(r) && !b.Constant[r] && !b.Program.BuiltIn(r) && !b.Has(pattern) && !isKnown && !isRefused {
-			list = append(list, absence{pattern, causes})
+// absences lists the absent patterns that no refusal explains yet, with the causes of the claim or step that
+// needs each. A step of the conflict negates many tuples that nothing should have derived, so only a discarded
+// message can explain those.
+func (b *builder) absences() (list []waits.Absence, readers map[facts.TupleAt]*[]Cause) {
+	readers = map[facts.TupleAt]*[]Cause{}
+	isRefusal := func(c Cause) bool { return c.Kind == Refusal && !b.story.IsGuess(c.Step) }
+	add := func(a waits.Absence, causes *[]Cause) {
+		r, key := a.Relation, facts.KeyOf(a.Fact)
+		varies := b.IsSource(r) && !b.Constant[r] && !b.Program.BuiltIn(r)
+		if varies && !b.Has(a.Fact) && readers[key] == nil && !slices.ContainsFunc(*causes, isRefusal) {
+			list, readers[key] = append(list, a), causes
 		}
 	}
 	for i, c := range b.story.Conflict {
 		if !c.Holds {
-			add(c.Fact, &b.story.Conflict[i].Causes)
+			add(waits.Absence{Fact: c.Fact}, &b.story.Conflict[i].Causes)
 		}
 	}
+	discards := slices.DeleteFunc(b.story.All(), func(s *Step) bool { return !s.Refusal().Ignored || s.Guard == nil })
+	isDiscard := func(w waits.Wait) bool {
+		return slices.ContainsFunc(discards, func(s *Step) bool { return s.states(w) })
+	}
 	for _, s := range b.story.Steps {
-		if !s.Conflict || s.Kind != Gain {
+		if !s.Conflict || s.Kind != Gain || len(discards) == 0 {
 			continue
 		}
 		for _, f := range b.readsOf(s).firings {
 			for _, pattern := range f.bindings[0].Negated() {
-				add(pattern, &s.Causes)
+				add(waits.Absence{Fact: pattern, Admits: isDiscard}, &s.Causes)
 			}
 		}
 	}
-	return list
+	return list, readers
+}
+
+// states reports whether a step is a refusal at the node, round and guard of a block.
+func (s *Step) states(w waits.Wait) bool {
+	samePlace := s.Node == w.Node && s.Time == w.Guard.Attempt.Time
+	return s.Kind == Refusal && samePlace && s.failsAt(w.Guard)
 }
 
 // withholder returns the refusal of the run for a block. It adds one if no event of that round has it.
-func (b *builder) withholder(w waits.Withheld) *Step {
+func (b *builder) withholder(w waits.Wait) *Step {
 	s := b.story
 	m := &Moment{Node: w.Node, Time: w.Guard.Attempt.Time}
 	i, found := slices.BinarySearchFunc(s.Moments, m, compareMoments)
@@ -75,7 +78,7 @@ func (b *builder) withholder(w waits.Withheld) *Step {
 	}
 	m = s.Moments[i]
 	for _, known := range m.Steps {
-		if known.Kind == Refusal && known.failsAt(w.Guard) {
+		if known.states(w) {
 			return known
 		}
 	}

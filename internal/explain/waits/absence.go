@@ -19,6 +19,13 @@ const (
 	maxBlocks = 6
 )
 
+// Absence is a pattern without tuples, on which a violation depends.
+type Absence struct {
+	datalog.Fact
+	// Admits, if not nil, selects the blocks that may explain the absence.
+	Admits func(Wait) bool
+}
+
 // Withheld is a block that keeps a tuple absent. If its node skips the guard once, the run has that tuple
 // in time, and lacks the violation.
 type Withheld struct {
@@ -28,15 +35,15 @@ type Withheld struct {
 
 // Withholding returns the nearest block of each absent pattern that a rerun confirms. The goal of the
 // question is the violation, which need not be one of progress.
-func Withholding(ctx context.Context, question Question, absent []datalog.Fact) (list []Withheld) {
+func Withholding(ctx context.Context, question Question, absences []Absence) (list []Withheld) {
 	ctx, cancel := meter.WithLimit(ctx, question.Work/blocksPart)
 	defer cancel()
 	q := &inquiry{Question: question, ctx: ctx, timers: question.History.Program.Timers()}
 	var candidates []Withheld
 	var lifts []waiver.Lift
-	for _, pattern := range absent {
-		for _, w := range q.waivableBlocks(pattern) {
-			candidates = append(candidates, Withheld{w, pattern})
+	for _, absent := range absences {
+		for _, w := range q.waivableBlocks(absent) {
+			candidates = append(candidates, Withheld{w, absent.Fact})
 			lifts = append(lifts, w.Lift)
 		}
 	}
@@ -65,18 +72,21 @@ func Withholding(ctx context.Context, question Question, absent []datalog.Fact) 
 }
 
 // waivableBlocks returns the nearest blocks since a pattern last held, each with its lift.
-func (q *inquiry) waivableBlocks(absent datalog.Fact) (list []Wait) {
+func (q *inquiry) waivableBlocks(absent Absence) (list []Wait) {
 	h, since := q.History, 0
-	if f, held := h.LastHeld(absent); held {
+	if f, held := h.LastHeld(absent.Fact); held {
 		since = h.Run.Time(f)
 	}
 	rounds := lastRounds(absent.Time, absent.Time-since)
 	slices.Reverse(rounds)
-	for _, w := range q.blocksOf(q.ctx, []datalog.Fact{absent}, rounds) {
+	for _, w := range q.blocksOf(q.ctx, []datalog.Fact{absent.Fact}, rounds) {
+		if len(list) == maxBlocks || w.Head.Time > absent.Time || (absent.Admits != nil && !absent.Admits(w)) {
+			continue
+		}
 		attempt := w.Guard.Attempt
 		premises := q.premisesOf(attempt.Rule)
 		i := slices.IndexFunc(premises, func(p waiver.Premise) bool { return p.Is(attempt.Rule.Body[w.Guard.Literal]) })
-		if i >= 0 && len(list) < maxBlocks && w.Head.Time <= absent.Time {
+		if i >= 0 {
 			w.Lift = waiver.Lift{Premise: premises[i], Nodes: []string{w.Node}, Time: attempt.Time, Rounds: 1 + w.timer}
 			list = append(list, w)
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
 )
@@ -156,8 +157,7 @@ func (s *blockSearch) follow(attempt facts.Binding, g *facts.Guard) {
 			s.need(need.Fact)
 		}
 	}
-	isState := !g.IsMissing() || h.IsReplaced(g) || s.hasEnded(g.Tuple)
-	if lacksVotes || !isState || g.IsSwitch() || !s.isOfProtocol(attempt.Rule) {
+	if lacksVotes || !s.failsOnState(g) || !s.isOfProtocol(attempt.Rule) {
 		return
 	}
 	w, ok := s.waitAt(attempt, new(*g))
@@ -166,6 +166,22 @@ func (s *blockSearch) follow(attempt facts.Binding, g *facts.Guard) {
 		s.listed[key] = true
 		w.timer = max(s.timerOf(attempt.Rule).After, s.timerOf(g.Attempt.Rule).After)
 		s.blocks = append(s.blocks, w)
+	}
+}
+
+// failsOnState reports whether a guard fails because of what its node has, and not because a tuple or
+// a time has yet to come.
+func (q *inquiry) failsOnState(g *facts.Guard) bool {
+	h := q.History
+	switch g.Kind {
+	case datalog.Positive:
+		return h.IsReplaced(g) || q.hasEnded(g.Tuple)
+	case datalog.Negative:
+		return true
+	default:
+		return slices.ContainsFunc(h.WithPremises(g.Operands), func(f eval.FactID) bool {
+			return h.Stored[h.Run.Relation(f)]
+		})
 	}
 }
 
@@ -208,11 +224,14 @@ func (q *inquiry) closedBlocks() []Wait {
 	})
 }
 
-// among returns the candidates that waive the guard of some block.
+// among returns the candidates that waive the guard of some block, or one in the view that it lacks.
 func among(candidates []candidate, blocks []Wait) []candidate {
 	return slices.DeleteFunc(slices.Clone(candidates), func(c candidate) bool {
 		return !slices.ContainsFunc(blocks, func(w Wait) bool {
-			return c[0].lift.Premise.Is(w.Guard.Attempt.Rule.Body[w.Guard.Literal])
+			isInView := w.Guard.IsMissing() && slices.ContainsFunc(c[len(c)-1].instances, func(inner Wait) bool {
+				return facts.Covers(w.Guard.Tuple, inner.Head)
+			})
+			return isInView || c[0].lift.Premise.Is(w.Guard.Attempt.Rule.Body[w.Guard.Literal])
 		})
 	})
 }
