@@ -86,6 +86,7 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 	c.reasons()
 	c.descriptions()
 	c.waits(ctx)
+	c.absences(ctx)
 	c.waitClaims()
 	c.stores()
 	c.locations()

@@ -71,6 +71,7 @@ func (o *Outlined) Check() []Problem {
 	c.replay()
 	if o.Story.Violated.Holds && o.Story.Transient == nil {
 		c.conflictShown()
+		c.deadlinesShown()
 	}
 	for _, m := range o.Milestones {
 		c.citations(m)

@@ -6,7 +6,6 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/failure"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
@@ -92,21 +91,12 @@ func (c *checker) recovers(ctx context.Context, l waiver.Lift, text string) {
 
 // longerRun continues the run well beyond the checked turns. It reports an error and returns nil.
 func (c *checker) longerRun(ctx context.Context, lifts ...waiver.Lift) *eval.Run {
-	p, inputs := waiver.Apply(c.Run.Program(), lifts)
 	spec, loop := c.Run.Spec, c.Story.Stuck
-	spec.Inputs, spec.EOT = nil, loop.Start+12*loop.Period+60
+	spec.EOT = loop.Start + 12*loop.Period + 60
 	for _, t := range c.Run.Program().Timers() {
 		spec.EOT += 2 * max(t.After, t.Every)
 	}
-	ev, err := eval.New(p, c.Run.Nodes(), eval.Options{})
-	var run *eval.Run
-	if err == nil {
-		run, err = ev.Run(ctx, spec, failure.NewScenario(append(slices.Concat(inputs...), c.Run.Scenario...)...))
-	}
-	if err != nil && ctx.Err() == nil {
-		c.report("error", "%v", err)
-	}
-	return run
+	return c.lifted(ctx, spec, lifts...)
 }
 
 func (c *checker) reachesGoal(run *eval.Run, from int) bool {

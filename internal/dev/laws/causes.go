@@ -82,6 +82,9 @@ func explained(edit func(*causes.Explanation)) Law {
 
 func (t *trial) tallyClaims(told *story.Story) {
 	for _, s := range told.All() {
+		if s.Refusal().Withholds != nil {
+			t.checked("withheld tuple")
+		}
 		if s.Change().Unstored {
 			t.checked("unstored tuple")
 		}

@@ -12,13 +12,7 @@ import (
 // Few of the general programs get stuck, but most protocols of requests can.
 func TestLawCausesForRequests(t *testing.T) {
 	tier.Slow(t, "draws each program")
-	law := Causes()
-	check := law.check
-	law.check = func(t *trial) {
-		t.checked("program") // even if it is correct
-		check(t)
-	}
-	testOnRequests(t, law, volume.Of(30, 2000), "wait")
+	testOnRequests(t, everyProgram(Causes()), volume.Of(30, 2000), "wait")
 }
 
 func TestUnlinkedWaitsAreRejected(t *testing.T) {

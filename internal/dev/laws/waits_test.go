@@ -21,12 +21,7 @@ func TestLawWaitsForGuardedProtocols(t *testing.T) {
 func TestLawsOfCausesForGuardedProtocols(t *testing.T) {
 	tier.Slow(t, "draws each program")
 	for _, law := range []Law{Causes(), Outlines()} {
-		check := law.check
-		law.check = func(t *trial) {
-			t.checked("program") // even if it is correct
-			check(t)
-		}
-		testOn(t, guardedProtocol, law, volume.Of(8, 500), "violation")
+		testOn(t, guardedProtocol, everyProgram(law), volume.Of(8, 500), "violation")
 	}
 }
 

@@ -3,8 +3,9 @@
 // An outline projects the run onto a vocabulary of relations (vocabulary.go). Each change of the
 // vocabulary and each fault of a node is a [Milestone] (projection.go). The steps between them are
 // contracted to the messages and inputs that enable them (graph.go, contraction.go), except for
-// the junctions, at which a quorum forms or a message is relayed (junctions.go), and the effects
-// of remote inputs (inputs.go). Reruns select the lost messages (losses.go). Nothing is scored
+// the junctions, at which a quorum forms or a message is relayed (junctions.go), the deadlines that decide
+// the conflict (deadlines.go), and the effects of remote inputs (inputs.go).
+// Reruns select the lost messages (losses.go). Nothing is scored
 // or cut to a size.
 //
 // A stuck run has a vocabulary only if no wait is confirmed. Its other milestones are the last changes of

@@ -21,7 +21,8 @@
 //
 //   - A tuple that holds is explained by one derivation (reads.go), and its values are followed through
 //     the variables of the rules (flow.go).
-//   - An absent tuple is explained by the step that removed it, the tuple in its place, or its refusals.
+//   - An absent tuple is explained by the step that removed it, the tuple in its place, or its refusals. Without a
+//     refusal, it is followed back to the guard that withholds it, if a rerun confirms that (absence.go).
 //   - A fault, or an input that no derivation reads, is connected to its effect by comparing the
 //     run with the run that lacks it (difference.go, faults.go). What it prevents on the way is a Lack (lack.go).
 //
@@ -37,6 +38,6 @@
 //
 //   - The moments have every message, change, offered input and fault up to the violation.
 //   - The slice has every fault and input, the send of each receipt, and the history of what it reads.
-//   - The content of a moment depends only on its own step.
+//   - The content of a moment depends only on its own step, except for the guard that withholds a tuple.
 //   - Each message and change has one Step, so pointers identify them.
 package story

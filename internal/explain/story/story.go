@@ -99,7 +99,7 @@ func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {
 
 // Tell explains a violation: a tuple of never or of a transient relation that holds in the run, or a
 // required tuple that does not. It costs at most one concrete run per fault, and the tests of
-// [waits.Find]. rerunWork limits those tests, and each other search that extends the run; 0 selects
+// [waits.Find] and [waits.Withholding]. rerunWork limits those tests, and each other search that extends the run; 0 selects
 // [waits.DefaultWork]. The error is the context's.
 func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact, rerunWork meter.Work) (*Story, error) {
 	if ctx.Err() != nil {

@@ -1,4 +1,4 @@
-// Package waits finds out by experiment what a stuck run waits for.
+// Package waits finds out by experiment what a stuck run waits for, and which guard withholds an absent tuple.
 //
 // The run is followed to its loop (loop.go). A candidate is a guard that alone keeps a rule from
 // firing there (guards.go), a message that is no longer sent (messages.go), or an option that is never
@@ -7,12 +7,16 @@
 // If no test passes, the closest attempts are shown as near misses (misses.go).
 // One more rerun tests whether only the limit of a counter keeps the run stuck (limit.go).
 //
+// An absent tuple is followed back to its blocks (blocks.go). A stuck run keeps those that have closed a way
+// to its goal. For any other violation, a rerun tests them (absence.go).
+//
 // # Invariants
 //
 // Package internal/dev/causes checks these with other, longer runs.
 //
 //   - If a result has a loop, the unchanged run stays stuck.
 //   - The lift of a confirmed wait ends the wait in any turn of the loop.
+//   - The lift of a confirmed block supplies its absent tuple, and removes the violation.
 package waits
 
 import (
