@@ -12,7 +12,8 @@ import (
 
 func TestAbsencesAreFollowedToAConfirmedGuard(t *testing.T) {
 	const (
-		relay = `persistent held, got, shut; held("b")@2; shut("b")@1;
+		relay = `persistent held, got, shut; held("b")@2;
+			shut(N)@next :- boot(N), N == "b";
 			got(N)@next :- item(N);
 			never(N) :- now(N, 6), N == "c", notin got(N);`
 		sends = `item("c")@async :- ready(N);`
@@ -30,7 +31,7 @@ func TestAbsencesAreFollowedToAConfirmedGuard(t *testing.T) {
 		"two guards":                  {relay + `open(N) :- held(N), notin shut(N); item("c")@async :- open(N), notin shut(N);`, ""},
 		"a time that has yet to come": {relay + `item("c")@async :- held(N), now(N, T), T > 8;`, ""},
 		"a discarded message": {
-			`persistent stopped, exposed, shut; shut("c")@1; stop("c")@async :- boot(N), N == "a";
+			`persistent stopped, exposed, shut; shut(N)@next :- boot(N); stop("c")@async :- boot(N), N == "a";
 				stopped(N) :- stop(N), notin shut(N);
 				exposed(N) :- now(N, 6), N == "c", notin stopped(N);
 				never(N) :- exposed(N);`,

@@ -22,7 +22,7 @@ func relayProtocol(seed uint64) *program {
 		failure.Spec{Delay: 2, Crashes: 1, Restarts: 1})
 	spec.EOT, spec.EFF = 9, 2
 	lines := []string{
-		`persistent held, got, late, mark(N, max<K>) default 0`,
+		`persistent held, got, mark(N, max<K>) default 0`,
 		`emit("a", 1)@1`,
 		`emit("a", 2)@2`,
 		of(`item("b", K)@async :- emit(_, K)`, "item(\"b\", 1)@async :- emit(_, 2)\nitem(\"b\", K + 1)@async :- emit(_, K), K < 2"),

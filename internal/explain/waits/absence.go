@@ -79,7 +79,7 @@ func (q *inquiry) waivableBlocks(absent Absence) (list []Wait) {
 	}
 	rounds := lastRounds(absent.Time, absent.Time-since)
 	slices.Reverse(rounds)
-	for _, w := range q.blocksOf(q.ctx, []datalog.Fact{absent.Fact}, rounds) {
+	for _, w := range q.blocksOf(q.ctx, []Need{{Fact: absent.Fact}}, rounds) {
 		if len(list) == maxBlocks || w.Head.Time > absent.Time || (absent.Admits != nil && !absent.Admits(w)) {
 			continue
 		}

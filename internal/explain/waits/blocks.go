@@ -41,15 +41,19 @@ type block struct {
 	guard facts.GuardKey
 }
 
-// blocksOf lists the blocks of some absent patterns, the nearest first. Each is in the first of some
+// blocksOf lists the blocks on the ways to some needs, the nearest first. Each is in the first of some
 // rounds that has it.
-func (q *inquiry) blocksOf(ctx context.Context, absent []datalog.Fact, rounds []int) []Wait {
+func (q *inquiry) blocksOf(ctx context.Context, needs []Need, rounds []int) []Wait {
 	s := &blockSearch{
 		inquiry: q, ctx: ctx, rounds: rounds,
 		views: map[facts.TupleAt][]*facts.Guard{}, taken: map[step]bool{}, listed: map[block]bool{},
 	}
-	for _, pattern := range absent {
-		s.need(pattern)
+	for _, need := range needs {
+		if need.Ends {
+			s.end(need.Fact)
+		} else {
+			s.need(need.Fact)
+		}
 	}
 	for i := 0; i < len(s.needs); i++ {
 		for _, rule := range q.History.Derivers(s.needs[i].Relation) {
@@ -66,13 +70,24 @@ func (s *blockSearch) need(pattern datalog.Fact) {
 	}
 }
 
+// end follows the removal of a stored tuple.
+func (s *blockSearch) end(tuple datalog.Fact) {
+	h := s.History
+	for _, rule := range h.Deleters(tuple.Relation) {
+		s.try(rule, tuple)
+	}
+	for _, ending := range h.Endings(tuple) {
+		s.need(ending)
+	}
+}
+
 // try follows the attempts of a rule at a pattern.
 func (s *blockSearch) try(rule *datalog.Rule, pattern datalog.Fact) {
 	h := s.History
 	for _, time := range s.rounds {
 		for _, attempt := range s.attempts(rule, pattern, time) {
 			head, _ := h.Source(attempt.Wanted())
-			if s.isTaken(h.Location(attempt), head) {
+			if !h.Deletes(rule) && s.isTaken(h.Location(attempt), head) {
 				continue
 			}
 			for _, g := range s.guardsOf(attempt, 0) {
@@ -212,15 +227,10 @@ func (s *blockSearch) isTaken(node string, head datalog.Fact) bool {
 func (q *inquiry) closedBlocks() []Wait {
 	ctx, cancel := meter.WithLimit(q.ctx, q.Work/blocksPart)
 	defer cancel()
-	var absent []datalog.Fact
-	for _, need := range q.Needs {
-		if !need.Ends {
-			absent = append(absent, need.Fact)
-		}
-	}
-	return slices.DeleteFunc(q.blocksOf(ctx, absent, q.lastTurn()), func(w Wait) bool {
+	return slices.DeleteFunc(q.blocksOf(ctx, q.Needs, q.lastTurn()), func(w Wait) bool {
 		ended := w.Guard.IsMissing() && q.hasEnded(w.Guard.Tuple)
-		return !ended && !q.Derives(w.Node, w.Head, 1, q.Goal.Time)
+		wasTaken := !w.Guard.Keeps && q.Derives(w.Node, w.Head, 1, q.Goal.Time)
+		return !ended && !wasTaken
 	})
 }
 
