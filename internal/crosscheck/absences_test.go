@@ -57,9 +57,9 @@ func TestAbsencesAreFollowedToAConfirmedGuard(t *testing.T) {
 // No confirmed wait reads given_up, which keeps c from asking again.
 func TestClosedWayIsALastChange(t *testing.T) {
 	told := pendingStory(t.Context(), t, `persistent given_up;
-		ask("s", C)@async :- pending(C), notin given_up(C);
+		ask("s", C, 1)@async :- pending(C), notin given_up(C);
 		given_up(C)@next :- pending(C) after 4;
-		grant(C)@async :- ask(S, C), notin locked(S);
+		grant(C)@async :- ask(_, C, K), K > 1;
 		grant("c")@async :- member("s", S), notin locked("s") after 5;`)
 	givesUp := func(s *story.Step) bool { return told.Run.Program().SourceName(s.Tuple.Relation) == "given_up" }
 	if len(told.ShownWaits()) == 0 || !slices.ContainsFunc(told.LastChanges, givesUp) {

@@ -68,17 +68,10 @@ func (s *Step) states(w waits.Wait) bool {
 	return s.Kind == Refusal && samePlace && s.failsAt(w.Guard)
 }
 
-// withholder returns the refusal of the run for a block. It adds one if no event of that round has it.
+// withholder returns the refusal for a block. It creates one if no event of that round has it.
 func (b *builder) withholder(w waits.Wait) *Step {
-	s := b.story
-	m := &Moment{Node: w.Node, Time: w.Guard.Attempt.Time}
-	i, found := slices.BinarySearchFunc(s.Moments, m, compareMoments)
-	if !found {
-		s.Moments = slices.Insert(s.Moments, i, m)
-	}
-	m = s.Moments[i]
-	for _, known := range m.Steps {
-		if known.states(w) {
+	for _, known := range b.story.All() {
+		if known.states(w) && !known.Refusal().Lasting {
 			return known
 		}
 	}
@@ -89,11 +82,23 @@ func (b *builder) withholder(w waits.Wait) *Step {
 		b.readBinding(r, w.Guard.Attempt)
 		return r
 	}
-	m.Steps = append(m.Steps, refusal)
-	b.sortSteps(m.Steps)
-	b.fold(s.Moments)
-	b.indexRun()
+	b.story.withholders = append(b.story.withholders, refusal)
 	return refusal
+}
+
+// withWithholders adds the refusals that no moment has to some moments, which must be copies. They depend on
+// the invariant, unlike the moments of the run.
+func (b *builder) withWithholders(moments []*Moment) []*Moment {
+	for _, s := range b.story.withholders {
+		i, found := slices.BinarySearchFunc(moments, s.Alone(), compareMoments)
+		if !found {
+			moments = slices.Insert(moments, i, s.Alone())
+			continue
+		}
+		moments[i].Steps = append(moments[i].Steps, s)
+		b.sortSteps(moments[i].Steps)
+	}
+	return moments
 }
 
 // derivesWithin reports whether a node sends or has a tuple of a pattern in some rounds.

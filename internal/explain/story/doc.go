@@ -38,6 +38,6 @@
 //
 //   - The moments have every message, change, offered input and fault up to the violation.
 //   - The slice has every fault and input, the send of each receipt, and the history of what it reads.
-//   - The content of a moment depends only on its own step, except for the guard that withholds a tuple.
+//   - The content of a moment depends only on its own step.
 //   - Each message and change has one Step, so pointers identify them.
 package story

@@ -10,8 +10,7 @@ import (
 	"molly/internal/explain/facts"
 )
 
-// Moment is what one node does in one round. Its content depends only on that step of the node, except for
-// the refusals that [builder.followAbsences] adds.
+// Moment is what one node does in one round. Its content depends only on that step of the node.
 type Moment struct {
 	Node     string // empty for a tuple that only serves the invariant
 	Time     int

@@ -20,7 +20,7 @@ const (
 // link with the derivation and, if the run is still long, all handlers outside the closure that [slicer] computes.
 func (b *builder) reduce() {
 	s := b.story
-	quiet := b.withoutIdleRemarks()
+	quiet := b.withWithholders(b.withoutIdleRemarks())
 	s.Omitted = 0
 	same := func(p, q *Moment) bool {
 		return slices.Equal(p.Steps, q.Steps) && slices.Equal(p.Received, q.Received)
@@ -94,7 +94,7 @@ func (s *Story) SliceAbove(rows int) {
 func (s *Story) setSlice(slice []*Moment) {
 	s.Slice = slice
 	s.Lines, s.Loop = nil, nil
-	for _, m := range s.Moments {
+	for _, m := range append(slices.Clip(s.Moments), &Moment{Steps: s.withholders}) {
 		for _, step := range m.Steps {
 			l := s.look(step)
 			*l = Look{Omitted: true, Marked: l.Marked, Hidden: l.Hidden, Aside: l.Aside, kept: l.kept}

@@ -38,7 +38,7 @@ type Step struct {
 	basis     func() *reads // computes what the step reads; nil if nothing
 	reads     *reads
 	selected  bool // it is in Story.Steps
-	inRun     bool // it is in a moment, or is a wait
+	inRun     bool // it is in a moment, or is a wait or a withholder
 	essential bool // it gets the level Essential
 }
 

@@ -43,8 +43,8 @@ type Story struct {
 	Shortfall *facts.Guard
 	// Moments are the run up to the violation, by time and node. The story of a goal has none.
 	Moments []*Moment
-	// Slice is the part of the moments that a cause and a chart show. Omitted counts the steps and
-	// receipts of the handlers that it lacks.
+	// Slice is the part of the moments that a cause and a chart show, with the guards that withhold a tuple.
+	// Omitted counts the steps and receipts of the handlers that it lacks.
 	Slice   []*Moment
 	Omitted int
 	Lines   []*Line // the slice without its repetition
@@ -69,11 +69,13 @@ type Story struct {
 	StoredLabels map[string]string // those of the spec, for the text of an outline
 
 	builder *builder
-	looks   map[*Step]*Look
-	edit    Edit
-	pinned  []place       // see [Story.Show]
-	longest int           // see [Story.SliceAbove]
-	endings map[*Step]int // the level from which [Story.Drawn] adds each change
+	// withholders are the refusals that withhold a tuple of the conflict, and that no moment has.
+	withholders []*Step
+	looks       map[*Step]*Look
+	edit        Edit
+	pinned      []place       // see [Story.Show]
+	longest     int           // see [Story.SliceAbove]
+	endings     map[*Step]int // the level from which [Story.Drawn] adds each change
 }
 
 // builder builds a story from the steps of its run.
@@ -208,7 +210,7 @@ func (s *Story) MaxLevel() int {
 
 // All lists the steps of the run, of its waits and of the derivation, in the order of [Story.Steps].
 func (s *Story) All() []*Step {
-	list := slices.Clone(s.Waits)
+	list := slices.Concat(s.Waits, s.withholders)
 	for _, m := range s.Moments {
 		list = append(list, m.Steps...)
 	}
