@@ -222,7 +222,7 @@ func (x *Index) expires(loss *Step) bool {
 func (b *builder) linkRemarks() {
 	for i := range b.story.Conflict {
 		c := &b.story.Conflict[i]
-		for _, s := range slices.Concat(b.refusalsOf(c.Fact), b.refusedWrite(*c)) {
+		for _, s := range b.refusalsOf(c.Fact) {
 			s = b.firstLike(s)
 			s.essential = true
 			b.link(&c.Causes, Cause{Step: s, Absence: true})
@@ -292,23 +292,6 @@ func (b *builder) findWithholding() {
 		}
 	}
 	b.Reconfigured = func(f datalog.Fact) bool { return withholding[facts.KeyOf(f)] }
-}
-
-// refusedWrite returns the last refusal whose guard keeps a missing tuple from being stored, if any.
-// It may name a view that the write needs, or another head of the rule. Confirmed waits take its place.
-func (b *builder) refusedWrite(c Claim) []*Step {
-	if c.Holds || !b.Stored[c.Relation] || len(b.story.ShownWaits()) > 0 {
-		return nil
-	}
-	for _, m := range slices.Backward(b.story.Moments) {
-		for _, s := range m.Steps {
-			refuses := s.Kind == Refusal && s.Guard != nil
-			if refuses && slices.ContainsFunc(b.WriteGuards(c.Fact, s.Node, s.Time), s.failsAt) {
-				return []*Step{s}
-			}
-		}
-	}
-	return nil
 }
 
 func (b *builder) explainPresence(c *Claim) {
