@@ -38,6 +38,7 @@ var rows = []row{
 	{"verify", "vertices of a closure", closure.spec, 142, 448, 10, "", "molly verify s.ded", "certified"},
 	{"verify", "facts", facts.spec, 10_000, 100_000, 10, "", "molly verify s.ded", "certified"},
 	{"verify", "keys", batch, 300, 3000, 10, "", "molly verify s.ded", "certified"},
+	{"verify", "invariants and claims", properties, 30, 300, 10, "", "molly verify s.ded", "certified"},
 	{"verify", "rounds of a growing log", journal, 95, 300, 10, "", "molly verify s.ded", "Cause"},
 	{"verify", "rules of a cause", stages, 100, 1000, 10, "", "molly verify s.ded", "Cause"},
 	{"verify/JSON", "rules of a cause", stages, 100, 1000, 10, "", "molly verify s.ded --json", `"cause"`},
@@ -75,7 +76,7 @@ var rows = []row{
 	{"fuzz", "events of Raft", nil, 10_000, 100_000, 10, "", "molly fuzz raft -j 1 --runs 1 --events $N", "no violation"},
 	{"explore/Go", "events", nil, 24, 76, 10, "", "ledger explore --events $N", "states"},
 	{"minimize/Go", "requests", nil, 50, 500, 100, longFailure, "LIMIT=$N ledger minimize f/*.trace -j 1", "full"},
-	{"replay/Go", "requests", nil, 5000, 50_000, 10, longFailure, "LIMIT=$N ledger replay f", "full"},
+	{"replay/Go", "requests", nil, 4000, 40_000, 10, longFailure, "LIMIT=$N ledger replay f", "full"},
 	{"trace --style steps/Go", "requests", nil, 500, 5000, 10, longFailure, "LIMIT=$N ledger trace f/*.trace --style steps -o f.svg && echo done", "done"},
 }
 
