@@ -3,6 +3,7 @@ package history
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/anishathalye/porcupine"
 )
@@ -26,41 +27,74 @@ const MaxSteps = 2_000_000
 // Linearizable reports whether the operations on a key are linearizable. It returns an error if
 // the check exceeds MaxSteps.
 func (m *Model) Linearizable(ops []Operation, key string) (bool, error) {
-	selected := make([]Operation, 0, len(ops))
-	for _, op := range ops {
-		if op.Key == key && op.Outcome != Fail {
-			selected = append(selected, op)
-		}
-	}
+	_, ok, err := m.linearize(m.Initial, slices.DeleteFunc(slices.Clone(ops), func(op Operation) bool { return op.Key != key }))
+	return ok, err
+}
+
+// A path is a partial linearization, linked from its end. It is the state of Porcupine's search,
+// which otherwise yields the linearization only at a cost for each backtracking step.
+type path struct {
+	state    Value
+	op       *Operation // the last one; nil in the empty path
+	previous *path
+}
+
+// linearize searches for a linearization of operations on one key, from a given state. It
+// overwrites ops.
+func (m *Model) linearize(initial Value, ops []Operation) (order []effect, found bool, err error) {
+	ops = slices.DeleteFunc(ops, func(op Operation) bool { return op.Outcome == Fail })
 	if m.prune != nil {
-		selected = m.prune(selected)
+		ops = m.prune(ops)
 	}
-	intervals := make([]porcupine.Operation, len(selected))
-	for i := range selected {
-		op := &selected[i]
+	intervals := make([]porcupine.Operation, len(ops))
+	for i := range ops {
+		op := &ops[i]
 		intervals[i] = porcupine.Operation{Input: op, Call: int64(op.Call), Return: int64(op.Return)}
 		if op.Outcome != OK {
 			intervals[i].Return = math.MaxInt64
 		}
 	}
-	steps := 0
-	ok := porcupine.CheckOperations(porcupine.Model{
-		Init: func() any { return m.Initial },
+	empty := &path{state: initial}
+	steps, latest := 0, empty
+	found = porcupine.CheckOperations(porcupine.Model{
+		Init:  func() any { return empty },
+		Equal: func(a, b any) bool { return a.(*path).state == b.(*path).state },
 		Step: func(state, input, _ any) (bool, any) {
 			steps++
 			if steps > MaxSteps {
 				return false, state
 			}
-			op := input.(*Operation)
-			if next, legal := m.Step(state.(Value), *op); legal {
-				return true, next
+			before, op := state.(*path), input.(*Operation)
+			next, legal := m.Step(before.state, *op)
+			switch {
+			case legal:
+				latest = &path{next, op, before}
+			case op.Outcome == OK:
+				return false, state
+			default:
+				latest = before // an unknown operation may have had no effect
 			}
-			return op.Outcome != OK, state // an unknown operation may have had no effect
+			return true, latest
 		},
 	}, intervals)
-	if !ok && steps > MaxSteps {
-		return false, fmt.Errorf("the linearizability check of key %q exceeds %d steps: "+
-			"use more keys, fewer concurrent operations or shorter runs", key, MaxSteps)
+	switch {
+	case found:
+		return latest.effects(), true, nil // the search ends with its last step
+	case steps > MaxSteps:
+		return nil, false, fmt.Errorf("the linearizability check of key %q exceeds %d steps: "+
+			"use more keys, fewer concurrent operations or shorter runs", ops[0].Key, MaxSteps)
 	}
-	return ok, nil
+	return nil, false, nil
+}
+
+// effects lists a path in order. It omits the unknown operations that change nothing or that no
+// completed one follows, so that they can still take effect later.
+func (p *path) effects() (order []effect) {
+	for ; p.op != nil; p = p.previous {
+		if p.op.Outcome == OK || (order != nil && p.state != p.previous.state) {
+			order = append(order, effect{p.op.Call, p.state})
+		}
+	}
+	slices.Reverse(order)
+	return order
 }

@@ -29,9 +29,14 @@ func (w *World) checkOperations(e *Event) {
 func (w *World) checkOperation(e *Event, reported history.Event) error {
 	model := cmp.Or(w.System.Model, register)
 	op, err := w.history.Add(w.System.Nodes[e.Node], reported)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	if w.monitor == nil {
+		w.monitor = history.NewMonitor(model)
+	}
+	w.monitor.Add(op)
+	switch {
 	case reported.Type == history.Invoke && model.Validate != nil:
 		return model.Validate(op)
 	case op.Outcome == history.Unknown, e.Violation != nil:
@@ -39,7 +44,7 @@ func (w *World) checkOperation(e *Event, reported history.Event) error {
 	case model == register && op.F == history.Write && op.Outcome == history.OK:
 		return nil // a completed write cannot break linearizability: it could already take effect while open
 	}
-	ok, err := model.Linearizable(w.Operations(), op.Key)
+	ok, err := w.monitor.Linearizable(op.Key)
 	if err == nil && !ok {
 		text := fmt.Sprintf("%v is not linearizable", op)
 		if model == register && op.F == history.Read {

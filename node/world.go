@@ -31,6 +31,7 @@ type World struct {
 
 	seeds      []uint64 // the random seed of each node
 	history    history.History
+	monitor    *history.Monitor // checks history; nil while that is empty
 	warnings   []string
 	mistakes   []string
 	err        error
@@ -99,7 +100,7 @@ func (w *World) begin() {
 	w.pending = nil
 	w.byID, w.times = make(map[ID]*Item, len(w.byID)), map[ID]int{}
 	w.events, w.oracles, w.first = nil, nil, nil
-	w.seeds, w.history = make([]uint64, n), history.History{}
+	w.seeds, w.history, w.monitor = make([]uint64, n), history.History{}, nil
 	w.warnings, w.mistakes, w.err, w.stabilized = nil, nil, nil, false
 	w.System.watchdog.track(w, true)
 	w.clocks, w.timed, w.now, w.discarded = nil, false, 0, 0
