@@ -20,16 +20,19 @@ type chart struct {
 	lane   float64
 	header float64 // the height of the column heads
 
-	chipsAt map[int][]Chip // by round, including the messages of nodes to themselves
+	chipsAt            map[int][]Chip     // by round, including the messages of nodes to themselves
+	sentAt, arrivingAt map[int][]*Message // by round
 
 	top, bottom float64     // of the current round
 	placed      []scene.Box // in the current round
 	ground      scene.Colour
-	flights     []*flight
+	flights     []*flight // those that had not landed when the round began
+	lastLanding int       // the latest arrival of a bent message that is no longer in flights
 	absences    []absence
 	bars        []bar
 
 	bands, lines, boxes []scene.Item // the layers, from the back
+	late                []scene.Item // the layer between bands and lines, from the front
 	shows               map[string]bool
 
 	shares []float64 // where late messages prefer to run, as a share of the lane from their receiver
@@ -61,6 +64,11 @@ func (c *chart) draw() *scene.Scene {
 	heads := c.heads()
 	c.bottom = c.header
 	c.openEarlierBars()
+	c.sentAt, c.arrivingAt = map[int][]*Message{}, map[int][]*Message{}
+	for _, m := range c.Messages {
+		c.sentAt[m.Sent] = append(c.sentAt[m.Sent], m)
+		c.arrivingAt[m.Arrives] = append(c.arrivingAt[m.Arrives], m)
+	}
 	c.chipsAt = map[int][]Chip{}
 	for _, chip := range slices.Concat(c.Chips, c.selfMessages()) {
 		c.chipsAt[chip.Time] = append(c.chipsAt[chip.Time], chip)
@@ -75,7 +83,8 @@ func (c *chart) draw() *scene.Scene {
 	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{
 		Line(0, c.header, c.W, c.header, rule), Line(0, c.bottom, c.W, c.bottom, rule),
 	}}
-	items := slices.Concat(c.bands, c.lifelines(), heads, c.drawBars(), []scene.Item{rules}, c.lines, c.boxes)
+	slices.Reverse(c.late)
+	items := slices.Concat(c.bands, c.lifelines(), heads, c.drawBars(), []scene.Item{rules}, c.late, c.lines, c.boxes)
 	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
 }
 

@@ -42,7 +42,7 @@ func (c *chart) stacked(time int, last bool) []Chip {
 // selfMessages returns a box for each message to its own sender that no wave shows.
 func (c *chart) selfMessages() (list []Chip) {
 	for _, m := range c.Messages {
-		if m.From == m.To && !slices.ContainsFunc(c.Messages, m.goesWith) {
+		if m.From == m.To && !slices.ContainsFunc(c.sentAt[m.Sent], m.goesWith) {
 			text := strings.TrimSpace(m.Label + " → " + m.To + " " + m.Fate)
 			list = append(list, Chip{
 				Nodes: []string{m.From}, Time: m.Sent, Text: text, Class: "input",

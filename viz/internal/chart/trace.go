@@ -31,6 +31,7 @@ func Trace(t viz.Trace, o Options) *scene.Scene {
 	for _, crash := range t.Crashes {
 		add(crash.Node, crash.Time, c.word("crashes", "†"), "fault", Crashed)
 	}
+	steps := stepTimes(out.Chips, t.Messages)
 	for _, m := range t.Messages {
 		if (m.Lost && m.Ending == viz.AfterEnd) || !slices.Contains(t.Nodes, m.From) || !slices.Contains(t.Nodes, m.To) {
 			out.Omitted++
@@ -38,7 +39,7 @@ func Trace(t viz.Trace, o Options) *scene.Scene {
 		}
 		next := &Message{
 			From: m.From, To: m.To, Sent: m.Sent, Arrives: m.Arrives, Label: m.Label, Tuple: m.Label, Faults: m.Cause,
-			Lost: m.Lost, Duplicate: m.Copy, Faulty: m.Copy, Bends: !m.Lost && (m.Copy || overtaken(t, out.Chips, m)),
+			Lost: m.Lost, Duplicate: m.Copy, Faulty: m.Copy, Bends: !m.Lost && (m.Copy || overtaken(steps[m.To], m)),
 		}
 		if m.Detail != "" {
 			next.Label += " " + m.Detail
@@ -65,11 +66,26 @@ func Trace(t viz.Trace, o Options) *scene.Scene {
 	return Draw(out, o)
 }
 
-// overtaken reports whether the receiver of a message takes a step while the message is under way.
-func overtaken(t viz.Trace, chips []Chip, m viz.Message) bool {
-	between := func(time int) bool { return m.Sent < time && time < m.Arrives }
-	return slices.ContainsFunc(chips, func(c Chip) bool { return c.Nodes[0] == m.To && between(c.Time) }) ||
-		slices.ContainsFunc(t.Messages, func(other viz.Message) bool {
-			return (other.From == m.To && between(other.Sent)) || (other.To == m.To && !other.Lost && other.Arrives < m.Arrives && other.Arrives > m.Sent)
-		})
+// stepTimes returns the sorted times at which each node has a box, sends or receives.
+func stepTimes(chips []Chip, messages []viz.Message) map[string][]int {
+	times := map[string][]int{}
+	for _, c := range chips {
+		times[c.Nodes[0]] = append(times[c.Nodes[0]], c.Time)
+	}
+	for _, m := range messages {
+		times[m.From] = append(times[m.From], m.Sent)
+		if !m.Lost {
+			times[m.To] = append(times[m.To], m.Arrives)
+		}
+	}
+	for _, list := range times {
+		slices.Sort(list)
+	}
+	return times
+}
+
+// overtaken reports whether the receiver of a message takes one of its steps while the message is under way.
+func overtaken(steps []int, m viz.Message) bool {
+	next, _ := slices.BinarySearch(steps, m.Sent+1)
+	return next < len(steps) && steps[next] < m.Arrives
 }

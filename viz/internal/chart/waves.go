@@ -31,8 +31,8 @@ type wave []*arrow
 
 // arrows bundles the messages of a round.
 func (c *chart) arrows(time int) (list []*arrow) {
-	for _, s := range c.Messages {
-		if s.Sent != time || s.From == s.To {
+	for _, s := range c.sentAt[time] {
+		if s.From == s.To {
 			continue
 		}
 		i := slices.IndexFunc(list, func(a *arrow) bool {
@@ -226,11 +226,12 @@ func (c *chart) wave(w wave) {
 
 // loops draws a ring for each message of a wave that a node sends to itself.
 func (c *chart) loops(w wave, y float64, pen scene.Pen) {
-	for _, s := range c.Messages {
-		if s.From != s.To || s.Sent != w[0].Sent {
+	sent := c.sentAt[w[0].Sent]
+	for _, s := range sent {
+		if s.From != s.To {
 			continue
 		}
-		broadcast := slices.ContainsFunc(c.Messages, func(m *Message) bool { return m.From == s.From && s.goesWith(m) })
+		broadcast := slices.ContainsFunc(sent, func(m *Message) bool { return m.From == s.From && s.goesWith(m) })
 		if slices.ContainsFunc(w, func(a *arrow) bool {
 			first := *a.Message
 			first.Label = s.Label
@@ -309,8 +310,14 @@ func (c *chart) label(text Block, x, y float64, marked bool, data []scene.Attrib
 
 // land draws the late messages that arrive in a round. Each repeats its label beside its arrival.
 func (c *chart) land(time int) {
-	for _, s := range c.Messages { // those that were sent before the first round that is drawn
-		if s.Bends && s.Arrives == time && !c.Within(s.Sent) && s.From != s.To {
+	for _, f := range c.flights {
+		if f.landed && f.Bends {
+			c.lastLanding = max(c.lastLanding, f.Arrives)
+		}
+	}
+	c.flights = slices.DeleteFunc(c.flights, func(f *flight) bool { return f.landed })
+	for _, s := range c.arrivingAt[time] { // those that were sent before the first round that is drawn
+		if s.Bends && !c.Within(s.Sent) && s.From != s.To {
 			a := &arrow{Message: s, text: s.Label, causes: s.Faults, tuples: []string{s.Tuple}}
 			from := Point(c.channel(a), c.header)
 			c.flights = append(c.flights, &flight{arrow: a, start: from, corner: from})
@@ -378,7 +385,7 @@ func (c *chart) landing(f *flight) string {
 	if f.Delay == "" {
 		return name
 	}
-	if c.Within(f.Sent) && !slices.ContainsFunc(c.flights, func(other *flight) bool {
+	if c.Within(f.Sent) && c.lastLanding <= f.Sent && !slices.ContainsFunc(c.flights, func(other *flight) bool {
 		return other != f && other.Bends && other.Arrives > f.Sent
 	}) {
 		return f.Delay
@@ -429,7 +436,8 @@ func (c *chart) message(a *arrow, route []scene.Point, pen scene.Pen, late bool)
 	path := scene.Polyline(stroke...).Drawn(pen)
 	sender, receiver := a.From, a.To
 	tuples, _ := json.Marshal(a.tuples) // strings always encode
-	ends := [2]string{fmt.Sprint("from ", len(c.lines)), fmt.Sprint("to ", len(c.lines))}
+	id := len(c.late) + len(c.lines)
+	ends := [2]string{fmt.Sprint("from ", id), fmt.Sprint("to ", id)}
 	items := []scene.Item{{
 		Class: class,
 		Title: strings.TrimSpace(fmt.Sprintf("%s\n%s@%d → %s@%d %s",
@@ -447,7 +455,8 @@ func (c *chart) message(a *arrow, route []scene.Point, pen scene.Pen, late bool)
 		items = append(items, scene.Item{Class: "event", Node: &scene.Node{ID: ends[i], Box: scene.Around(p, 1, 1), Form: "point"}})
 	}
 	if late {
-		c.lines = append(items, c.lines...)
+		slices.Reverse(items)
+		c.late = append(c.late, items...)
 	} else {
 		c.lines = append(c.lines, items...)
 	}
