@@ -2,6 +2,7 @@ package failure
 
 import (
 	"context"
+	"maps"
 	"math"
 	"math/big"
 	"slices"
@@ -94,15 +95,19 @@ func (s Spec) ScenariosByFaults(ctx context.Context, nodes []string) ([]*big.Int
 // outages and perhaps a crash, each with the link faults of its messages. It then combines the nodes.
 func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	// Most nodes stay up in any scenario. Their factor is by far the largest, so it comes last.
-	ways, ofHealthy := byFailures{{}: one()}, one()
+	ways, messages := byFailures{{}: one()}, int64(0)
 	for _, g := range c.groups(s, nodes) {
-		own := c.ofNode(s, g.links)
-		healthy := own[failed{}]
-		delete(own, failed{})
 		mayFail := 0
 		if g.crashable {
 			mayFail = min(g.size, s.Crashes)
 		}
+		messages += int64(g.size-mayFail) * int64(g.links) * int64(s.lossTimes())
+		if mayFail == 0 {
+			continue
+		}
+		own := c.ofNode(s, g.links)
+		healthy := own[failed{}]
+		delete(own, failed{})
 		// By the binomial theorem, in Horner's form: k of the nodes fail, and mayFail-k more stay up.
 		sum, ofFailed := byFailures{{}: one()}, byFailures{{}: one()}
 		for k := 1; k <= mayFail && c.ctx.Err() == nil; k++ {
@@ -114,7 +119,6 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 			}
 		}
 		ways = c.combine(s, ways, sum)
-		ofHealthy = c.times(ofHealthy, c.power(healthy, g.size-mayFail))
 	}
 	var total polynomial
 	for _, p := range ways {
@@ -123,7 +127,34 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	for _, list := range s.Inputs.Until(s.EOT) {
 		total = c.times(total, polynomial{Subsets(len(list), s.Inputs.Most(list[0]))})
 	}
-	return c.times(c.times(total, c.declared(s)), ofHealthy)
+	return c.times(c.times(total, c.declared(s)), c.power(c.ofMessage(s), messages))
+}
+
+// WithMessages extends counts of partial scenarios by the faults of further messages. partial[n][k]
+// is the number of partial scenarios that have k faults and leave n messages undecided. Entry k of
+// the result counts the scenarios with k faults; it may lack trailing zeros. The error is the context's.
+func (s Spec) WithMessages(ctx context.Context, partial map[int][]*big.Int) ([]*big.Int, error) {
+	c := &counting{ctx: ctx, limit: s.MaxFaults}
+	// Horner's form multiplies by the largest power only once.
+	var total polynomial
+	undecided := slices.Sorted(maps.Keys(partial))
+	for i, n := range slices.Backward(undecided) {
+		fewer := 0
+		if i > 0 {
+			fewer = undecided[i-1]
+		}
+		total = c.times(c.plus(total, partial[n]), c.power(c.ofMessage(s), int64(n-fewer)))
+	}
+	return total, context.Cause(ctx)
+}
+
+// ofMessage counts the sets of faults of one message.
+func (c *counting) ofMessage(s Spec) polynomial {
+	latenesses, copies := s.perMessage()
+	inTime := s.Delay // the delays that can be combined with a duplicate
+	message := polynomial{big.NewInt(1), big.NewInt(int64(latenesses + copies)), big.NewInt(int64(inTime * copies))}
+	c.fit(&message)
+	return message
 }
 
 // A nodeGroup has nodes with the same number of sets of faults.
@@ -228,14 +259,7 @@ func (f failed) within(s Spec) bool {
 
 // ofNode counts the sets of faults of one node and its outgoing links, by the node's failures.
 func (c *counting) ofNode(s Spec, links int) byFailures {
-	latenesses, copies := s.perMessage()
-	inTime := s.Delay // the delays that can be combined with a duplicate
-	message := polynomial{big.NewInt(1), big.NewInt(int64(latenesses + copies)), big.NewInt(int64(inTime * copies))}
-	c.fit(&message)
-	round := c.power(message, links)   // counts the fault sets of the node's messages in one round
-	if s.Crashes == 0 && c.totalOnly { // the loop below is quadratic in EFF
-		return byFailures{{}: c.power(round, s.lossTimes())}
-	}
+	round := c.power(c.ofMessage(s), int64(links)) // counts the fault sets of the node's messages in one round
 	fault := polynomial{new(big.Int), big.NewInt(1)}
 	c.fit(&fault)
 	ways := byFailures{}
@@ -278,6 +302,7 @@ type counting struct {
 	limit     int  // the largest size that is counted; 0 means unlimited
 
 	uncharged meter.Work
+	scratch   big.Int
 }
 
 // fit replaces a polynomial by the sum of its coefficients if only the total is needed, and drops
@@ -334,16 +359,20 @@ func (c *counting) times(p, q polynomial) polynomial {
 				return product
 			}
 			if i+j < size {
-				product[i+j].Add(product[i+j], c.multiply(a, b))
+				c.addProduct(product[i+j], a, b)
 			}
 		}
 	}
 	return product
 }
 
-func (c *counting) power(p polynomial, exponent int) polynomial {
+// power raises a polynomial to a power. Unless the polynomial is constant, it must count one empty set.
+func (c *counting) power(p polynomial, exponent int64) polynomial {
 	if exponent == 0 {
 		return one()
+	}
+	if len(p) > 1 {
+		return c.seriesPower(p, exponent)
 	}
 	half := c.power(p, exponent/2)
 	square := c.times(half, half)
@@ -351,6 +380,38 @@ func (c *counting) power(p polynomial, exponent int) polynomial {
 		return square
 	}
 	return c.times(square, p)
+}
+
+// seriesPower uses J. C. P. Miller's recurrence (Knuth, TAOCP 4.7), which needs len(p) products for
+// each coefficient. Squaring would need as many as the result has coefficients.
+func (c *counting) seriesPower(p polynomial, exponent int64) polynomial {
+	degree := int64(len(p)-1) * exponent
+	if c.limit > 0 {
+		degree = min(degree, int64(c.limit))
+	}
+	q := one()
+	for k := 1; int64(k) <= degree && c.ctx.Err() == nil; k++ {
+		sum := new(big.Int)
+		for j := 1; j <= min(k, len(p)-1); j++ {
+			factor := big.NewInt((exponent+1)*int64(j) - int64(k))
+			c.addProduct(sum, factor.Mul(factor, p[j]), q[k-j])
+		}
+		q = append(q, sum.Quo(sum, big.NewInt(int64(k))))
+	}
+	return q
+}
+
+// shortFactor is the number of words up to which a factor makes a product a few passes over the other.
+const shortFactor = 64
+
+// addProduct adds the product of two numbers to a sum.
+func (c *counting) addProduct(sum, a, b *big.Int) {
+	if min(words(a), words(b)) > shortFactor {
+		sum.Add(sum, c.multiply(a, b))
+		return
+	}
+	c.charge(words(a) * words(b))
+	sum.Add(sum, c.scratch.Mul(a, b))
 }
 
 // slowProduct is the number of operations on words above which a product takes noticeable time.

@@ -16,7 +16,7 @@
 // another.
 //
 // [Justify] is the other half of the paper's loop: it generalizes why a literal holds in one
-// scenario to a sufficient condition.
+// scenario to a sufficient condition. [JustifyFaults] also generalizes over the optional inputs.
 //
 // The package knows nothing about facts, rules or invariants.
 //

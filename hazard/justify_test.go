@@ -3,6 +3,7 @@ package hazard
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"molly/circuit"
@@ -104,5 +105,47 @@ func TestJustifyOnce(t *testing.T) {
 	v := c.Evaluate(failure.NewScenario(failure.Omit("a", "b", 1), failure.Omit("b", "a", 1)))
 	if why := Justify(c, v, l, 0); !c.Evaluate(failure.NewScenario(failure.Omit("a", "b", 1), failure.Omit("b", "a", 1))).Holds(why) {
 		t.Error("the justification does not hold")
+	}
+}
+
+// A justification with open inputs implies the literal, and equals it under the same faults. Without
+// inputs, it is the plain justification.
+func TestJustifyFaultsLaws(t *testing.T) {
+	cases, wider := volume.Tiered(150, 600, 3000), 0
+	for seed := range uint64(cases) {
+		r := rand.New(rand.NewPCG(seed, 10))
+		spec := randcircuit.RandomSpec(r, 2)
+		w := randcircuit.New(2, spec)
+		if n := spec.Scenarios(w.Nodes); !n.IsInt64() || n.Int64() > 1000 {
+			continue
+		}
+		scenarios := slices.Collect(spec.Each(w.Nodes))
+		run, l := scenarios[r.IntN(len(scenarios))], w.Random(r, 4)
+		here := w.Evaluate(run)
+		if !here.Holds(l) {
+			l = l.Not()
+		}
+		why, plain := JustifyFaults(w.Circuit, here, l, 0), Justify(w.Circuit, here, l, 0)
+		if why != plain {
+			wider++
+			if !spec.Inputs.HasOptional() {
+				t.Fatalf("seed %d: %s differs from %s without inputs", seed, w.Format(why), w.Format(plain))
+			}
+		}
+		faults := func(s failure.Scenario) failure.Scenario {
+			return slices.DeleteFunc(slices.Clone(s), func(f failure.Fault) bool { return f.Kind == failure.Input })
+		}
+		for _, s := range scenarios {
+			there := w.Evaluate(s)
+			switch {
+			case there.Holds(why) && !there.Holds(l):
+				t.Fatalf("seed %d: the justification does not suffice under %v", seed, s)
+			case !there.Holds(why) && (there.Holds(plain) || (there.Holds(l) && slices.Equal(faults(s), faults(run)))):
+				t.Fatalf("seed %d: the justification of %v does not cover %v", seed, run, s)
+			}
+		}
+	}
+	if wider < cases/50 {
+		t.Errorf("the inputs widened only %d justifications", wider)
 	}
 }

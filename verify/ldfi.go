@@ -7,7 +7,8 @@ import (
 
 // ldfi plays the game of §3 of the LDFI paper. Each run yields a justification, a condition on the
 // faults that holds in the run and implies the invariant. The adversary solves for admissible
-// faults that falsify all justifications so far, so it runs out only if there is no violation.
+// faults that falsify all justifications so far, so it runs out only if there is no violation. A
+// justification leaves the optional inputs open, so no two passing runs have the same faults.
 //
 // The adversary always proposes the first candidate by failure.Scenario.Compare. The result is thus
 // independent of the solver, and the first violation found is the first overall: every earlier
@@ -58,7 +59,7 @@ func (s *search) learnFromRun(candidates *hazard.Search, j Judged) error {
 		}
 		return nil
 	}
-	why := hazard.Justify(c, v, s.query.any.Not(), s.options.Width)
+	why := hazard.JustifyFaults(c, v, s.query.any.Not(), s.options.Width)
 	candidates.Require(why.Not())
 	s.emit(Event{Kind: Learned, Scenario: j.Scenario, Lesson: func() string { return c.Format(why.Not()) }})
 	return nil

@@ -40,31 +40,87 @@ func Compile(ctx context.Context, c *circuit.Circuit, l circuit.Lit, spec failur
 	if o.MaxNodes == 0 {
 		o.MaxNodes = DefaultMaxNodes
 	}
-	ch := newEncoding(spec, nodes)
-	d := newDiagram(ctx, o)
 	cone := c.Cone(l)
-	image := make([]edge, l.Node()+1) // the BDD of each circuit node; node 0 is true
-	of := func(l circuit.Lit) edge { return image[l.Node()] ^ edge(l&1) }
-	var parts []edge
-	for i, n := range cone {
-		if f, ok := c.Fault(n); ok {
-			image[n.Node()] = ch.fault(d, f)
-		} else {
-			parts = parts[:0]
-			for _, child := range c.Children(n) {
-				parts = append(parts, of(child))
-			}
-			image[n.Node()] = d.all(parts)
+	inTime := newEncoding(spec, nodes)
+	byTime := newBuilder(ctx, c, l, cone, inTime, o)
+	var byStructure *builder
+	// No order suits all circuits, so two take turns, and the first complete diagram wins. Time order
+	// is usually better and gets most of the nodes, but pays in advance for the statuses that its pass
+	// will track.
+	statuses := inTime.inputStatuses()
+	for budget := float64(firstBudget); ; budget *= 2 {
+		if compiled, err := byTime.build(budget - statuses); compiled != nil || err != nil {
+			return compiled, err
 		}
-		if d.err != nil {
-			return nil, d.err
+		if byStructure == nil {
+			byStructure = newBuilder(ctx, c, l, cone, inTime.following(c, l), o)
 		}
-		if d.full {
-			return nil, &TooLargeError{"nodes of the decision diagram", o.MaxNodes, i, len(cone), "parts of the circuit"}
+		if compiled, err := byStructure.build(budget / structureShare); compiled != nil || err != nil {
+			return compiled, err
 		}
 	}
-	compiled := &Compiled{encoding: ch, root: of(l), options: o}
-	compiled.diagram, compiled.root = d.extract(compiled.root)
+}
+
+const (
+	firstBudget    = 1 << 14 // the nodes of the first turn
+	structureShare = 4       // time order gets this many nodes for each one of the structural order
+)
+
+// A builder converts a circuit to a diagram in one order of the variables. It can be resumed.
+type builder struct {
+	circuit  *circuit.Circuit
+	root     circuit.Lit
+	cone     []circuit.Lit
+	encoding *encoding
+	options  Options
+
+	diagram *diagram
+	image   []edge // the BDD of each circuit node; node 0 is true
+	done    int    // cone[:done] have their images
+}
+
+func newBuilder(ctx context.Context, c *circuit.Circuit, root circuit.Lit, cone []circuit.Lit, e *encoding, o Options) *builder {
+	return &builder{
+		circuit: c, root: root, cone: cone, encoding: e, options: o,
+		diagram: newDiagram(ctx, o), image: make([]edge, root.Node()+1),
+	}
+}
+
+// build continues until the diagram is complete or has a given number of nodes. In the second case
+// it returns nil, with an error only if no larger budget would help.
+func (b *builder) build(budget float64) (*Compiled, error) {
+	if budget <= 0 {
+		return nil, nil
+	}
+	d := b.diagram
+	d.options.MaxNodes, d.full = b.options.MaxNodes, false
+	if budget < float64(b.options.MaxNodes) {
+		d.options.MaxNodes = int(budget)
+	}
+	of := func(l circuit.Lit) edge { return b.image[l.Node()] ^ edge(l&1) }
+	var parts []edge
+	for ; b.done < len(b.cone); b.done++ {
+		n := b.cone[b.done]
+		if f, ok := b.circuit.Fault(n); ok {
+			b.image[n.Node()] = b.encoding.fault(d, f)
+		} else {
+			parts = parts[:0]
+			for _, child := range b.circuit.Children(n) {
+				parts = append(parts, of(child))
+			}
+			b.image[n.Node()] = d.all(parts)
+		}
+		switch {
+		case d.err != nil:
+			return nil, d.err
+		case d.full && d.options.MaxNodes < b.options.MaxNodes:
+			return nil, nil
+		case d.full:
+			return nil, &TooLargeError{"nodes of the decision diagram", b.options.MaxNodes, b.done, len(b.cone), "parts of the circuit"}
+		}
+	}
+	compiled := &Compiled{encoding: b.encoding, options: b.options}
+	compiled.diagram, compiled.root = d.extract(of(b.root))
 	return compiled, nil
 }
 

@@ -32,6 +32,8 @@ type outcome struct {
 	ones   [2]int // the number of leading true variables in each row of the decision
 	after  status // the resulting status of the node or input group
 	faults int    // the number of faults that it adds to the scenario
+	// deferred is the number of messages whose faults are left to be counted after the pass.
+	deferred int
 	// probability returns the outcome's probability, given the status before the decision.
 	probability func(Rates) *big.Rat
 }
@@ -59,7 +61,7 @@ func (s step) follow(d *diagram, e edge, f *outcome) edge {
 
 // addOutcome gives d an outcome that applies in the status of and leads to the status after.
 func (c *encoding) addOutcome(d *decision, of, after status, ones [2]int, faults int, probability func(Rates) *big.Rat) {
-	f := &outcome{len(c.outcomes), ones, after, faults, probability}
+	f := &outcome{number: len(c.outcomes), ones: ones, after: after, faults: faults, probability: probability}
 	c.outcomes = append(c.outcomes, f)
 	d.outcomes[of] = append(d.outcomes[of], f)
 }

@@ -1,8 +1,8 @@
 // Package bdd counts the admissible scenarios that make a circuit true, and computes their
 // probability.
 //
-// [Compile] turns the circuit into a binary decision diagram (diagram.go) over binary choices in
-// time order (encoding.go):
+// [Compile] turns the circuit into a binary decision diagram (diagram.go) over binary choices, usually
+// in time order (encoding.go):
 //
 //   - "a crashes at t, unless it already has" and, with restarts, "a goes down at t, unless it
 //     already has or crashes" and "a restarts at t, if it is down";
@@ -25,6 +25,9 @@
 // crashed nodes, and protocols have few states. In reverse order, or with all crash times first,
 // diagrams were a hundred times larger. For the same reason, restart and input times are chosen
 // round by round.
+//
+// Independent inputs or requests, however, multiply the states. An order that follows the circuit
+// (order.go) finishes one before it begins the next, so Compile tries both orders.
 //
 // A diagram or pass that exceeds its limit returns a [*TooLargeError]. Results do not depend on map
 // order or the number of cores.

@@ -7,7 +7,7 @@ import (
 	"molly/failure"
 )
 
-// An encoding represents a scenario as a sequence of decisions in time order. Each round decides
+// An encoding represents a scenario as a sequence of decisions. In time order, each round decides
 // which nodes restart, crash or go down, then which inputs occur, and then what happens to each
 // message. Each decision owns consecutive BDD variables (levels).
 type encoding struct {
@@ -17,6 +17,7 @@ type encoding struct {
 	levels   int
 	entities int        // the number of nodes plus input groups; each has a status
 	outcomes []*outcome // the outcomes of all decisions, by number
+	message  *decision  // the decision of every step for a message
 	// first maps the fault that identifies a step to the step's first BDD level. A message is
 	// identified by its omission, and a crash or input by itself; see also downKey.
 	first map[failure.Fault]int
@@ -37,10 +38,12 @@ type step struct {
 func downKey(node string, time int) failure.Fault    { return failure.OutageOf(node, time, 0) }
 func restartKey(node string, time int) failure.Fault { return failure.OutageOf(node, 0, time) }
 
+// newEncoding returns the encoding in time order.
 func newEncoding(spec failure.Spec, nodes []string) *encoding {
 	c := &encoding{spec: spec, names: nodes, entities: len(nodes), first: map[failure.Fault]int{}}
 	c.earlier = map[failure.Fault]failure.Group{}
 	messages, ends, inputs := c.messageDecision(), c.failureDecisions(), c.inputs()
+	c.message = messages
 	recovers := c.recoveryDecision()
 	for t := 1; t <= spec.EOT; t++ {
 		for i, n := range nodes {

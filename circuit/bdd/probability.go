@@ -42,11 +42,15 @@ const precision = 128
 // The error is the context's or a *TooLargeError.
 func (c *Compiled) Probability(ctx context.Context, r Rates) (*big.Float, error) {
 	w := c.encoding.probabilityModel(r)
-	p, err := weigh(ctx, c, probability{c.encoding.noCrashFactor(r)}, nil, w.weights())
+	f, err := pass(ctx, c, c.encoding.steps, probability{c.encoding.noCrashFactor(r)}, w.weights())
 	if err != nil {
 		return nil, err
 	}
-	return p.total(), nil
+	var sum probability
+	for _, p := range f.weight {
+		sum = sum.plus(p)
+	}
+	return sum.total(), nil
 }
 
 // Admissible returns the probability that a random scenario over the nodes is admissible.

@@ -9,9 +9,13 @@ type statusTable struct {
 	nodes    int
 	list     []string // the vectors, with one byte per node or input group, and one for the past outages of healthy nodes
 	number   map[string]int
-	next     []int // caches the results of with, plus 2, so that 0 means unknown
+	next     map[change]int // caches the results of with
 	entities int
-	width    int // the number of distinct statuses
+}
+
+type change struct {
+	vector, entity int
+	to             status
 }
 
 // impossible stands for a status vector that exceeds the limit on crashes or restarts.
@@ -19,13 +23,9 @@ const impossible = -1
 
 func newStatusTable(spec failure.Spec, nodes, entities int) *statusTable {
 	first := string(make([]byte, entities+1))
-	width := int(statuses)
-	for _, g := range spec.Groups() {
-		width = max(width, g.Max+1)
-	}
 	return &statusTable{
 		spec: spec, nodes: nodes, entities: entities, list: []string{first}, number: map[string]int{first: 0},
-		next: make([]int, entities*width), width: width,
+		next: map[change]int{},
 	}
 }
 
@@ -37,9 +37,9 @@ func (s *statusTable) with(vector, entity int, to status) int {
 	if s.of(vector, entity) == to {
 		return vector
 	}
-	known := (vector*s.entities+entity)*s.width + int(to)
-	if next := s.next[known]; next != 0 {
-		return next - 2
+	known := change{vector, entity, to}
+	if next, ok := s.next[known]; ok {
+		return next
 	}
 	changed := []byte(s.list[vector])
 	if entity < s.nodes && s.of(vector, entity) == restarted {
@@ -54,9 +54,8 @@ func (s *statusTable) with(vector, entity int, to status) int {
 		n = len(s.list)
 		s.number[string(changed)] = n
 		s.list = append(s.list, string(changed))
-		s.next = append(s.next, make([]int, s.entities*s.width)...)
 	}
-	s.next[known] = n + 2
+	s.next[known] = n
 	return n
 }
 

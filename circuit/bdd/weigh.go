@@ -18,6 +18,7 @@ type weights[T any] struct {
 type state struct {
 	residual edge
 	vector   int
+	deferred int // the sum of outcome.deferred
 }
 
 // bytesPerNode is the memory use of a BDD node, including the hash tables. The weights of a
@@ -28,27 +29,12 @@ const bytesPerNode = 70
 // bytesPerState is the memory use of a state of the counting pass, without its weight's digits.
 const bytesPerState = 150
 
-// weigh sums the weights of all scenarios in which the function is true, in one top-down pass over
-// the diagram.
-func weigh[T any](ctx context.Context, c *Compiled, start, zero T, w weights[T]) (T, error) {
-	sum := zero
-	f, err := pass(ctx, c, c.encoding.steps, start, w)
-	if err != nil {
-		var empty T
-		return empty, err
-	}
-	for _, v := range f.weight {
-		sum = w.add(sum, v)
-	}
-	return sum, nil
-}
-
-// pass runs the weighted model count over some steps and returns the final states. The steps must
-// cover all variables of the function.
+// pass sums the weights of all scenarios in which the function is true, from the top of the diagram
+// down, and returns the final states. The steps must cover all variables of the function.
 func pass[T any](ctx context.Context, c *Compiled, steps []step, start T, w weights[T]) (*frontier[T], error) {
 	s := &frontier[T]{weights: w, number: map[state]int{}, vectors: newStatusTable(c.encoding.spec, len(c.encoding.names), c.encoding.entities)}
 	if c.root != no {
-		s.reach(state{c.root, 0}, start)
+		s.reach(state{residual: c.root}, start)
 	}
 	limit := max(1<<20, c.options.MaxNodes/4*bytesPerNode)
 	for _, step := range steps {
@@ -72,7 +58,7 @@ func pass[T any](ctx context.Context, c *Compiled, steps []step, start T, w weig
 				left := step.follow(c.diagram, st.residual, f)
 				after := s.vectors.with(st.vector, step.entity, f.after)
 				if left != no && after != impossible {
-					s.reach(state{left, after}, w.times(weight[i], f, k == len(outcomes)-1))
+					s.reach(state{left, after, st.deferred + f.deferred}, w.times(weight[i], f, k == len(outcomes)-1))
 				}
 			}
 		}

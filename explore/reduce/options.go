@@ -36,7 +36,8 @@ type Options struct {
 	// NoDiverge abandons an execution at the first state transition that the recorded execution did
 	// not make (§6).
 	NoDiverge bool
-	// Runs is the number of executions per random search; 0 means DefaultRuns.
+	// Runs is the number of executions per random search; 0 means DefaultRuns, or fewer
+	// in the last search of a long execution.
 	Runs int
 	// Exhaust bounds the events executed by the exhaustive search for a shorter execution over the
 	// remaining external events; 0 means DefaultExhaust.
@@ -50,6 +51,13 @@ type Options struct {
 
 // DefaultRuns is the number of unsuccessful executions that ends the random search.
 const DefaultRuns = 20_000
+
+// fullSearchLength is the greatest length at which a random search gets all of the default runs.
+// Beyond it the search gets the same number of events instead, in fewer runs.
+const fullSearchLength = 100
+
+// minRuns is the least default number of runs.
+const minRuns = 10
 
 // DefaultExhaust is the default event budget of the exhaustive search.
 const DefaultExhaust = 1_000_000
@@ -75,7 +83,7 @@ func (o Options) withDefaults(remote bool, suffix int) Options {
 		o.Levels = schedule.Levels()
 	}
 	if o.Runs == 0 {
-		o.Runs = max(10, DefaultRuns/cost/(1+suffix/20))
+		o.Runs = max(minRuns, DefaultRuns/cost/(1+suffix/20))
 	}
 	if o.Exhaust == 0 {
 		o.Exhaust = DefaultExhaust / cost

@@ -29,6 +29,8 @@ type reduction struct {
 	begun     time.Time
 	pauses    bool // the smallest execution needs pauses or clock skew
 
+	defaultRuns bool // the caller did not set Options.Runs
+
 	latest *atomic.Pointer[checkpoint] // outlives a reduction that hangs
 }
 
@@ -75,7 +77,7 @@ func minimize(
 		}
 	}
 	r := &reduction{ctx: ctx, system: s, options: o.withDefaults(s.Remote, len(events[len(events)-1].Suffix)), failed: map[uint64]bool{}, best: stepsOf(events), events: events}
-	r.latest = latest
+	r.latest, r.defaultRuns = latest, o.Runs == 0
 	fingerprint := v.Fingerprint
 	if o.Any {
 		fingerprint = ""
@@ -143,7 +145,7 @@ func (r *reduction) run(v *node.Violation) {
 		r.alternate()
 		r.simplifyTime()
 		r.checkMinimality()
-		found := r.enabled(Again) && r.searchNearby(r.options.Runs)
+		found := r.enabled(Again) && r.searchNearby(r.runs())
 		if !found {
 			found = r.enabled(Smallest) && r.smallest()
 		}
@@ -152,6 +154,14 @@ func (r *reduction) run(v *node.Violation) {
 		}
 		r.round++
 	}
+}
+
+// runs returns the budget of a random search near a 1-minimal execution.
+func (r *reduction) runs() int {
+	if !r.defaultRuns || len(r.best) <= fullSearchLength {
+		return r.options.Runs
+	}
+	return max(minRuns, r.options.Runs*fullSearchLength/len(r.best))
 }
 
 // do runs a stage if it is enabled.

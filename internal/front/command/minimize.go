@@ -45,7 +45,7 @@ func (m *Minimize) Register(f *pflag.FlagSet) {
 	f.BoolVar(&m.NoDiverge, "no-diverge", false,
 		"abandon a candidate when it reaches a state that is not in the trace")
 	f.IntVar(&m.Runs, "runs", reduce.DefaultRuns,
-		"end the random search after `N` runs without progress (0: skip it; the default is 1/20 for processes)")
+		"end the random search after `N` runs without progress (0: skip it; the default is lower for processes and long traces)")
 	f.IntVar(&m.Exhaust, "exhaust", reduce.DefaultExhaust,
 		"spend at most `N` events on the exhaustive search (0: skip it; the default is 1/20 for processes)")
 	f.Uint64Var(&m.Seed, "seed", 1, "`seed` for the random search")
