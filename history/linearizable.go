@@ -18,6 +18,9 @@ type Model struct {
 	Validate func(op Operation) error
 
 	prune func([]Operation) []Operation
+	// requires returns a state in which an operation is legal. The operation must lead to the same
+	// state from all such states. It may be nil.
+	requires func(op Operation) Value
 }
 
 // MaxSteps bounds the model steps of one check, because the problem is NP-complete. Unlike a time

@@ -7,8 +7,8 @@ import (
 
 // Monitor checks a growing history for linearizability. It keeps a linearization of each key and
 // reorders only as much of its end as a completion requires, so the cost of a check depends on the
-// number of concurrent operations, not on the length of the history. Only a history that has no
-// linearization is searched as a whole.
+// number of concurrent operations, not on the length of the history. A history is searched as a
+// whole only if its end neither has a linearization nor rules one out.
 type Monitor struct {
 	model   *Model
 	objects map[string]*object // by key
@@ -74,9 +74,17 @@ func (m *Monitor) Linearizable(key string) (bool, error) {
 		if err != nil {
 			break // most larger windows would exceed the limit too
 		}
+		if len(o.ops)-from >= longWindow && o.refutes(m.model, from) {
+			return false, nil
+		}
 	}
 	return o.reorder(m.model, 0)
 }
+
+// longWindow is the number of operations from which a window that cannot be reordered more likely
+// holds a violation than needs to grow. A search of the whole history would show that too, but its
+// memory is quadratic in the length.
+const longWindow = 256
 
 func (o *object) index(call int) int {
 	i, _ := slices.BinarySearchFunc(o.ops, call, func(op Operation, call int) int { return cmp.Compare(op.Call, call) })
@@ -137,4 +145,31 @@ func (o *object) reorder(m *Model, from int) (bool, error) {
 	}
 	o.order, o.unchecked = append(o.order[:kept], rest...), absent
 	return true, nil
+}
+
+// anyState stands for an unknown state. It is not JSON, so it differs from every value.
+const anyState Value = ""
+
+// refutes reports whether ops[from:] have no linearization, whatever the state before them and
+// whichever earlier operations take effect among them. The history then has none either.
+func (o *object) refutes(m *Model, from int) bool {
+	if m.requires == nil {
+		return false
+	}
+	var window []Operation
+	for _, op := range o.ops[:from] {
+		if op.Outcome == Unknown || (op.Outcome == OK && op.Return > o.ops[from].Call) {
+			op.Outcome = Unknown
+			window = append(window, op)
+		}
+	}
+	relaxed := *m
+	relaxed.Step = func(state Value, op Operation) (Value, bool) {
+		if state == anyState {
+			state = m.requires(op)
+		}
+		return m.Step(state, op)
+	}
+	_, found, err := relaxed.linearize(anyState, append(window, o.ops[from:]...))
+	return !found && err == nil
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/history"
+	"molly/internal/dev/volume"
 )
 
 // counter is a model without pruning, in which every operation changes the state: each adds 1 and
@@ -84,8 +85,8 @@ func (s service) model() *history.Model {
 
 // The monitor agrees with a check of the whole history, also if checks are skipped or have failed.
 func TestMonitorAgreesWithWholeHistories(t *testing.T) {
-	verdicts := map[bool]int{}
-	for seed := range uint64(300) {
+	verdicts, refuted := map[bool]int{}, 0
+	for seed := range uint64(volume.Tiered(200, 1000, 20_000)) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		s := service{counts: seed%4 == 0, clients: 1 + r.IntN(4), keys: 1 + r.IntN(2), values: 2 + r.IntN(4), unknown: 0.04, wrong: 0.08}
 		var h history.History
@@ -105,21 +106,22 @@ func TestMonitorAgreesWithWholeHistories(t *testing.T) {
 				t.Fatalf("seed %d: got %v, %v; want %v, %v: %v", seed, got, err, want, wantErr, h.Operations())
 			}
 			verdicts[got]++
+			if monitor.Refutes(op.Key, r.IntN) {
+				refuted++
+				if want {
+					t.Fatalf("seed %d: a window refutes a linearizable history: %v", seed, h.Operations())
+				}
+			}
 		}
 	}
-	if min(verdicts[true], verdicts[false]) < 500 {
-		t.Errorf("unbalanced verdicts: %v", verdicts)
+	if min(verdicts[true], verdicts[false]) < 300 || refuted < 30 {
+		t.Errorf("unbalanced verdicts: %v, of which windows refute %d", verdicts, refuted)
 	}
 }
 
 func TestMonitorWorkIsLinear(t *testing.T) {
 	const length = 6000
-	model, steps := history.Register(), 0
-	step := model.Step
-	model.Step = func(state history.Value, op history.Operation) (history.Value, bool) {
-		steps++
-		return step(state, op)
-	}
+	model, steps := countingRegister()
 	var h history.History
 	monitor := history.NewMonitor(model)
 	for client, e := range (service{clients: 4, keys: 1, values: 5, unknown: 0.02}).run(rand.New(rand.NewPCG(1, 3)), length) {
@@ -132,7 +134,43 @@ func TestMonitorWorkIsLinear(t *testing.T) {
 			t.Fatalf("%v is not linearizable: %v", op, err)
 		}
 	}
-	if steps > 10*length {
-		t.Errorf("%d model steps for %d steps of the service", steps, length)
+	if *steps > 10*length {
+		t.Errorf("%d model steps for %d steps of the service", *steps, length)
 	}
+}
+
+// A stale read at the end of a long history is refuted without a search of the whole history.
+func TestLateViolationIsLocal(t *testing.T) {
+	const writes = 5000
+	model, steps := countingRegister()
+	var h history.History
+	monitor := history.NewMonitor(model)
+	do := func(f, input, output string) {
+		for _, e := range []history.Event{{Type: history.Invoke, F: f, Value: []byte(input)}, {Type: history.OK, Value: []byte(output)}} {
+			op, err := h.Add("c", e)
+			if err != nil {
+				t.Fatal(err)
+			}
+			monitor.Add(op)
+		}
+	}
+	for i := range writes {
+		do(history.Write, fmt.Sprint(i), "")
+	}
+	do(history.Read, "", "7")
+	*steps = 0
+	if ok, err := monitor.Linearizable(""); ok || err != nil || *steps >= writes {
+		t.Errorf("got %v, %v after %d model steps", ok, err, *steps)
+	}
+}
+
+// countingRegister returns the register model and the number of its steps so far.
+func countingRegister() (*history.Model, *int) {
+	model, steps := history.Register(), new(0)
+	step := model.Step
+	model.Step = func(state history.Value, op history.Operation) (history.Value, bool) {
+		*steps++
+		return step(state, op)
+	}
+	return model, steps
 }

@@ -15,7 +15,7 @@ const (
 
 // Register returns the model of a key-value store: each key is a register, initially null.
 func Register() *Model {
-	return &Model{Initial: Null, Step: stepRegister, Validate: validateRegister, prune: observable}
+	return &Model{Initial: Null, Step: stepRegister, Validate: validateRegister, prune: observable, requires: requiredValue}
 }
 
 func stepRegister(state Value, op Operation) (Value, bool) {
@@ -27,6 +27,14 @@ func stepRegister(state Value, op Operation) (Value, bool) {
 		return next, state == expected
 	}
 	return state, op.Outcome != OK || op.Output == state
+}
+
+func requiredValue(op Operation) Value {
+	if op.F == CAS {
+		expected, _, _ := casArguments(op)
+		return expected
+	}
+	return op.Output
 }
 
 // RegisterValues returns the values that a key may hold: Null, and those that the operations write.
