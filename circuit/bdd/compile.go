@@ -3,7 +3,9 @@ package bdd
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"molly/circuit"
@@ -55,7 +57,11 @@ func Compile(ctx context.Context, c *circuit.Circuit, l circuit.Lit, spec failur
 		if byStructure == nil {
 			byStructure = newBuilder(ctx, c, l, cone, inTime.following(c, l), o)
 		}
-		if compiled, err := byStructure.build(budget / structureShare); compiled != nil || err != nil {
+		compiled, err := byStructure.build(budget / structureShare)
+		if _, large := errors.AsType[*TooLargeError](err); large {
+			return byTime.build(math.Inf(1))
+		}
+		if compiled != nil || err != nil {
 			return compiled, err
 		}
 	}
