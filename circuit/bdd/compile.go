@@ -130,10 +130,17 @@ func (b *builder) build(budget float64) (*Compiled, error) {
 	return compiled, nil
 }
 
+// longConjunction is the number of functions above which a conjunction is split in halves. If they
+// share their top variables, adding them one by one would copy the result each time.
+const longConjunction = 16
+
 // all returns the conjunction of functions. It starts with those whose top variable is deepest,
 // which keeps the intermediate diagrams small.
 func (d *diagram) all(list []edge) edge {
 	slices.SortFunc(list, func(a, b edge) int { return cmp.Or(cmp.Compare(d.level(b), d.level(a)), cmp.Compare(a, b)) })
+	if half := len(list) / 2; len(list) > longConjunction {
+		return d.and(d.all(list[:half]), d.all(list[half:]))
+	}
 	e := yes
 	for _, f := range list {
 		e = d.and(e, f)
