@@ -80,7 +80,7 @@ func (r *reader) failed(at int64, err error) error {
 	var syntax *json.SyntaxError
 	var kind *json.UnmarshalTypeError
 	switch {
-	case errors.As(err, &syntax):
+	case errors.As(err, &syntax) && syntax.Error() != "unexpected end of JSON input": // that error has no type of its own
 		return r.errorAt(max(0, r.in.InputOffset(), syntax.Offset-1), "invalid JSON: "+syntax.Error())
 	case errors.As(err, &kind):
 		return r.errorAt(at, fmt.Sprintf("unexpected %s: expected %s", kind.Value, nameOf(kind.Type)))
