@@ -42,6 +42,13 @@ func Compile(ctx context.Context, c *circuit.Circuit, l circuit.Lit, spec failur
 	if o.MaxNodes == 0 {
 		o.MaxNodes = DefaultMaxNodes
 	}
+	report, largest := o.Progress, 0
+	o.Progress = func(nodes int) {
+		largest = max(largest, nodes)
+		if report != nil {
+			report(largest)
+		}
+	}
 	cone := c.Cone(l)
 	inTime := newEncoding(spec, nodes)
 	byTime := newBuilder(ctx, c, l, cone, inTime, o)
@@ -54,6 +61,7 @@ func Compile(ctx context.Context, c *circuit.Circuit, l circuit.Lit, spec failur
 		if compiled, err := byTime.build(budget - statuses); compiled != nil || err != nil {
 			return compiled, err
 		}
+		o.Progress(len(byTime.diagram.nodes))
 		if byStructure == nil {
 			byStructure = newBuilder(ctx, c, l, cone, inTime.following(c, l), o)
 		}
