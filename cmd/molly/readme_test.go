@@ -95,10 +95,13 @@ func TestSessions(t *testing.T) {
 	}
 }
 
+// slowNote matches the notes that prove prints after some seconds, and so only on some machines.
+var slowNote = regexp.MustCompile(`(?m)^note: .*\n(?:  hint: (?:Ctrl-C or --timeout ends it|lemmas, which suit).*\n)+`)
+
 // showsOutput reports whether a console block matches the real output, apart from timings.
 // A line "…" stands for one or more lines.
 func showsOutput(shown, printed string) bool {
-	untimed := func(s string) string { return speed.ReplaceAllString(settle(s), "-") }
+	untimed := func(s string) string { return speed.ReplaceAllString(settle(slowNote.ReplaceAllString(s, "")), "-") }
 	pattern := strings.ReplaceAll(regexp.QuoteMeta(untimed(shown)), "\n…\n", `\n(?:.*\n)+`)
 	return regexp.MustCompile("^" + pattern + "$").MatchString(untimed(printed))
 }
