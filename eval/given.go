@@ -1,6 +1,9 @@
 package eval
 
 import (
+	"iter"
+	"slices"
+
 	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
@@ -35,8 +38,19 @@ func (e *Evaluator) compileFacts(p *datalog.Program) {
 		}
 		return g
 	}
+	sizes := map[int]int{}
 	for _, f := range p.Facts {
-		e.given[f.Time] = append(e.given[f.Time], given(f.Relation, f.Args))
+		sizes[f.Time] += 1 + len(f.Args)
+	}
+	for time, size := range sizes {
+		e.given[time] = make([]int32, 0, size)
+	}
+	for _, f := range p.Facts {
+		list := append(e.given[f.Time], int32(f.Relation))
+		for _, v := range f.Args {
+			list = append(list, e.values.id(v))
+		}
+		e.given[f.Time] = list
 	}
 	for _, f := range p.Lasting {
 		e.lasting = append(e.lasting, lastingFact{given(f.Relation, f.Args), f.Time})
@@ -52,16 +66,43 @@ func (e *Evaluator) compileFacts(p *datalog.Program) {
 	}
 }
 
-// receive adds the base facts of the current time.
-func (m *machine) receive() {
-	for _, g := range m.given[m.now] {
-		m.give(g, m.isUp(g.tuple[0]))
-	}
-	for _, l := range m.lasting {
-		if l.from <= m.now {
-			m.give(l.givenFact, m.isUp(l.tuple[0]))
+// givenAt yields the program's facts of a time.
+func (e *Evaluator) givenAt(time int) iter.Seq[givenFact] {
+	return func(yield func(givenFact) bool) {
+		for rest := e.given[time]; len(rest) > 0; {
+			end := 1 + e.program.Relations[rest[0]].Arity()
+			if !yield(givenFact{int(rest[0]), rest[1:end]}) {
+				return
+			}
+			rest = rest[end:]
 		}
 	}
+}
+
+// receive adds the base facts of the current time.
+func (m *machine) receive() {
+	if m.compact != nil {
+		m.receiveCompact()
+		return
+	}
+	m.receiveFacts()
+	m.receiveLasting()
+	m.receiveInputs()
+	m.receiveBuiltins()
+}
+
+func (m *machine) receiveFacts() {
+	count := 0
+	for range m.givenAt(m.now) {
+		count++
+	}
+	m.expectBaseFacts(count)
+	for g := range m.givenAt(m.now) {
+		m.give(g, m.isUp(g.tuple[0]))
+	}
+}
+
+func (m *machine) receiveInputs() {
 	for _, in := range m.inputs[m.now] {
 		lit := m.net.Occurs(in.occurrence)
 		if !m.program.HoldsWhileDown(datalog.RelID(in.relation)) {
@@ -69,7 +110,29 @@ func (m *machine) receive() {
 		}
 		m.give(in.givenFact, lit)
 	}
-	m.receiveBuiltins()
+}
+
+// The ticks of a round cover some base facts. Each further one costs factTicks, which includes its indexes.
+const (
+	coveredFacts = 128
+	factTicks    = 2
+)
+
+// expectBaseFacts charges the work of adding some facts, and makes room for them.
+func (m *machine) expectBaseFacts(count int) {
+	if count > coveredFacts {
+		m.tick(factTicks * (count - coveredFacts))
+		m.facts = slices.Grow(m.facts, count+coveredFacts)
+	}
+}
+
+func (m *machine) receiveLasting() {
+	m.expectBaseFacts(len(m.lasting))
+	for _, l := range m.lasting {
+		if l.from <= m.now {
+			m.give(l.givenFact, m.isUp(l.tuple[0]))
+		}
+	}
 }
 
 func (m *machine) receiveBuiltins() {

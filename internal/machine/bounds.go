@@ -36,7 +36,7 @@ func (m *Machine) Bound(s *State, known []*Set) (b Bounds, ok bool) {
 		}
 	}
 	p := m.Program
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		ceiling = max(ceiling, largest(f.Args))
 	}
 	for _, in := range m.optional {
@@ -124,7 +124,7 @@ type bounded struct{ must, may database }
 func (m *Machine) givenBounds(b Bounds) bounded {
 	p, first := m.Program, m.round(b.node, b.time).db
 	d := bounded{slices.Clone(first), slices.Clone(first)}
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+	for f := range p.AllFacts() {
 		if f.Args[0] != datalog.String(m.Nodes[b.node]) {
 			continue
 		}
@@ -167,8 +167,8 @@ func (m *Machine) closeBounds(given bounded, strata []stratum, b Bounds, g *Goal
 		if t.choice != nil {
 			d.may[t.Relations[0]] = d.may[t.choice.options]
 		}
-		m.close(t, d.must, func(r *rule) *Set { return m.deriveBound(r, d, false, b.ceiling) })
-		m.close(t, d.may, func(r *rule) *Set { return m.deriveBound(r, d, true, b.ceiling) })
+		m.closeNaively(t, d.must, func(r *rule) *Set { return m.deriveBound(r, d, false, b.ceiling) })
+		m.closeNaively(t, d.may, func(r *rule) *Set { return m.deriveBound(r, d, true, b.ceiling) })
 		for _, id := range t.Relations {
 			m.clip(d, id, b, g)
 			if m.Program.Relations[id].Purpose == datalog.GroupHelper {
