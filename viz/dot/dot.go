@@ -32,6 +32,9 @@ func Write(s *scene.Scene) []byte {
 	w.graph.ID("molly_figure") // format.IsFigure recognizes the name
 	w.graph.Attr("splines", "true")
 	w.graph.Attr("outputorder", "edgesfirst")
+	if len(s.Caption) > 0 {
+		w.graph.Attr("tooltip", escape(s.Caption.String()))
+	}
 	if parts, ok := divide(s); ok {
 		w.writeGraph(parts)
 	} else {

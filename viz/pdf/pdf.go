@@ -23,6 +23,9 @@ func Write(s *scene.Scene) ([]byte, error) {
 	f.SetCatalogSort(true)
 	f.SetProducer("molly", false)
 	f.SetTitle(s.Title, true)
+	if len(s.Caption) > 0 {
+		f.SetSubject(s.Caption.String(), true)
+	}
 	f.SetMargins(0, 0, 0)
 	f.SetAutoPageBreak(false, 0)
 	f.AddUTF8FontFromBytes("text", "", s.Face.File(false))

@@ -54,7 +54,7 @@ func Write(s *scene.Scene) ([]byte, error) {
 	if err := c.EncodePNG(&out); err != nil {
 		return nil, err
 	}
-	return withMetadata(out.Bytes(), scale), nil
+	return withMetadata(out.Bytes(), scale, s.Caption.String()), nil
 }
 
 type writer struct {

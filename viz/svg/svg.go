@@ -22,6 +22,9 @@ func Write(s *scene.Scene) []byte {
 	fmt.Fprintf(&w.out, `<svg xmlns="http://www.w3.org/2000/svg" width="%spt" height="%spt" viewBox="0 0 %s %s" role="img" font-family="%s">`+"\n",
 		decimal.Format(s.W), decimal.Format(s.H), decimal.Format(s.W), decimal.Format(s.H), Family(s.Face))
 	w.title(s.Title)
+	if len(s.Caption) > 0 {
+		w.out.WriteString("<desc>" + escape(s.Caption.String()) + "</desc>\n")
+	}
 	fmt.Fprintf(&w.out, `<rect width="%s" height="%s" fill="#ffffff"/>`+"\n", decimal.Format(s.W), decimal.Format(s.H))
 	for _, it := range s.Items {
 		w.item(it)

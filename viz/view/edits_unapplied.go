@@ -86,7 +86,7 @@ func happens(run *eval.Run, s story.Selector) bool {
 		slices.ContainsFunc(whole.All(), func(step *story.Step) bool { return s.Matches(run.Program(), step) })
 }
 
-// visibleText returns the text of a figure without its heading and legend.
+// visibleText returns the text of a figure and its caption, without its heading and legend.
 func visibleText(figure *scene.Scene) string {
 	var b strings.Builder
 	for _, it := range figure.Items {
@@ -96,7 +96,7 @@ func visibleText(figure *scene.Scene) string {
 			}
 		}
 	}
-	return b.String() + "\n"
+	return b.String() + "\n" + figure.Caption.String() + "\n"
 }
 
 func whyNotKept(run *eval.Run, name string, figure *scene.Scene) string {

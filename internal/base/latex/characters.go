@@ -79,8 +79,8 @@ func Lacks(source string) string {
 	return string(missing)
 }
 
-// character returns the text for a non-ASCII character. If pdfLaTeX lacks it, it prints the code.
-func character(r rune) string {
+// Character returns the text for a non-ASCII character. If pdfLaTeX lacks it, it prints the code.
+func Character(r rune) string {
 	if text := Text(r); text != "" {
 		return text
 	}
@@ -96,7 +96,7 @@ func Formula(source string) string {
 		if formula := Source(r); formula != "" {
 			return `{\ensuremath{` + formula + "}}" // it may be in the argument of \text
 		}
-		return `{\mbox{` + character(r) + "}}"
+		return `{\mbox{` + Character(r) + "}}"
 	})
 }
 

@@ -29,7 +29,7 @@ var cellEscapes = strings.NewReplacer(
 )
 
 // escape quotes a text so that TeX typesets it literally.
-func escape(text string) string { return replaceNonASCII(cellEscapes.Replace(text), character) }
+func escape(text string) string { return replaceNonASCII(cellEscapes.Replace(text), Character) }
 
 // Scientific rewrites a number such as 2.60e33 as 2.60×10³³, which a table can typeset. It returns other text
 // unchanged.

@@ -106,6 +106,7 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 	if err := t.writeTargets(s, targets, f.letters); err != nil {
 		return Usagef("%v", err)
 	}
+	t.printCaption(s.Caption, targets)
 	for _, to := range targets {
 		if missing := to.Format.Lacks(s, f.letters); to.Format.Name == "tikz" && !f.letters {
 			t.warnOfLaTeX(shell.Quote(to.Path), missing)
@@ -119,6 +120,18 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 		}
 	}
 	return nil
+}
+
+// printCaption prints the caption of a figure, on standard error if the figure takes standard output.
+func (t *Tool) printCaption(c scene.Caption, targets []format.Target) {
+	if len(c) == 0 {
+		return
+	}
+	out, name := io.Writer(&t.Out), shell.Quote(targets[0].Path)
+	if slices.ContainsFunc(targets, func(to format.Target) bool { return to.Path == "-" }) {
+		out, name = t.Stderr, "the figure"
+	}
+	fmt.Fprintf(out, "Caption of %s: %s\n", name, strings.ReplaceAll(c.String(), "\u00a0", " "))
 }
 
 // writeTargets writes a scene, with its text as outlines if requested. Graphviz always needs the text.

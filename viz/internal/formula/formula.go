@@ -40,6 +40,11 @@ func (t *Table) Resolve(s *scene.Scene) *scene.Scene {
 		return s
 	}
 	s.Title = unmarked(s.Title)
+	for i, sentence := range s.Caption {
+		if plain := unmarked(sentence.Text); plain != sentence.Text {
+			s.Caption[i].Text, s.Caption[i].Formulas = plain, t.typeset(sentence.Text)
+		}
+	}
 	for i := range s.Items {
 		it := &s.Items[i]
 		it.Title = unmarked(it.Title)
