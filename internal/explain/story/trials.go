@@ -26,10 +26,16 @@ type budget struct {
 	runs      int
 	exhausted bool // a limit is reached, so the latest answer and all later ones are void
 	symmetry  *meter.Budget
+	work      meter.Work // of all runs
+	counting  meter.Work // of those that count attempts
 }
 
 // symmetryWork limits all proofs of symmetry together. Beyond it, only small groups get a quorum.
 const symmetryWork = 2 * meter.Second
+
+// countingWork limits the counting of attempts, which takes most of the runs. Beyond it, a message is only
+// known to be resent. A figure with that many messages has no room for the counts anyway.
+const countingWork = meter.Second / 20
 
 func newBudget() *budget { return &budget{symmetry: meter.NewBudget(symmetryWork)} }
 
@@ -52,7 +58,8 @@ func (x *trials) survives(sets ...func(eval.Message) bool) bool {
 	lost := func(m eval.Message) bool {
 		return slices.ContainsFunc(sets, func(has func(eval.Message) bool) bool { return has(m) })
 	}
-	run, err := x.builder.Run.Restricted(x.builder.ctx, func(m eval.Message) bool { return !lost(m) })
+	ctx := meter.Counting(x.builder.ctx, &x.budget.work)
+	run, err := x.builder.Run.Restricted(ctx, func(m eval.Message) bool { return !lost(m) })
 	x.budget.exhausted = err != nil
 	return err == nil && x.goal.Holds(run)
 }
@@ -123,8 +130,12 @@ func (x *trials) attempts(r *Redundancy) (fewest int, resent bool) {
 		if times == nil {
 			return 0, false
 		}
-		if fewest > 1 {
+		if x.budget.counting > countingWork {
+			fewest = 0
+		} else if fewest > 1 {
+			before := x.budget.work
 			fewest = min(fewest, x.sufficient(member, times, lost))
+			x.budget.counting += x.budget.work - before
 		}
 	}
 	return fewest, true

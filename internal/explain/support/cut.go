@@ -153,7 +153,10 @@ func extending(run *eval.Run, c *circuit.Circuit, wanted circuit.Lit) (failure.S
 			kept = c.And(kept, c.Var(f))
 		}
 	}
-	return model, c.And(kept, substitute(c, wanted, known))
+	if len(known) > 0 {
+		wanted = substitute(c, wanted, known)
+	}
+	return model, c.And(kept, wanted)
 }
 
 // variablesOf returns the variables that a fault makes true. That of a delay or a duplication means "by at
@@ -175,13 +178,19 @@ func substitute(c *circuit.Circuit, l circuit.Lit, known map[circuit.Lit]circuit
 	if result, ok := known[l]; ok {
 		return result
 	}
-	children := slices.Clone(c.Children(l))
-	if len(children) == 0 {
+	old := c.Children(l)
+	if len(old) == 0 {
 		return l
 	}
-	for i, child := range children {
-		children[i] = substitute(c, child, known)
+	var few [8]circuit.Lit // most gates then need no allocation
+	children := few[:0]
+	for _, child := range old {
+		children = append(children, substitute(c, child, known))
 	}
-	known[l] = c.And(children...)
-	return known[l]
+	result := l
+	if !slices.Equal(children, old) {
+		result = c.And(children...)
+	}
+	known[l] = result
+	return result
 }

@@ -88,7 +88,7 @@ func (w Labeler) messagesWith(messages []*story.Step, has func(*story.Step) bool
 		switch {
 		case without[r] == nil:
 		case len(rounds) > mostRounds || slices.ContainsFunc(rounds, isShared):
-			name = w.Word("some\u00a0", "∃\u00a0") + name
+			name = w.Word("some\u00a0", "…\u00a0") + name
 		default:
 			name += "\u00a0" + roundList(rounds)
 		}

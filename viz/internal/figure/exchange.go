@@ -7,84 +7,207 @@ import (
 	"molly/internal/explain/story"
 )
 
-// markExchanges finds the rounds in which replicas send the same message to each other, and otherwise
-// take equal steps. Their receivers differ, so only one row for the exchange lets them share a box.
+// exchange is a message that several nodes send to the same receivers in one round, such as the votes of a
+// Byzantine protocol. Each receiver has its own quorum, and each sender is among the receivers, so the
+// senders can share a box only if one row stands for all these messages.
+type exchange struct {
+	label     string
+	messages  []*story.Step // those of the derivation; the run may have more
+	receivers []string
+	toSelf    bool // each sender that is a receiver sends the message to itself too
+}
+
+// markExchanges moves the messages of each exchange from the steps of their boxes to its row.
 func (c *canvas) markExchanges(boxes []*vertex) {
+	type kind struct {
+		label string
+		time  int
+		route *story.Route
+	}
+	var kinds []kind
+	messages, boxOf := map[kind][]*story.Step{}, map[*story.Step]*vertex{}
 	for _, v := range boxes {
 		for _, s := range v.steps {
-			if s.Kind == story.Message && v.exchange == "" {
-				c.markExchange(boxes, s)
+			if s.Kind != story.Message || c.words.Fate(s) != "" {
+				continue
+			}
+			k := kind{c.words.Label(s), s.Time, v.route}
+			if messages[k] == nil {
+				kinds = append(kinds, k)
+			}
+			messages[k], boxOf[s] = append(messages[k], s), v
+		}
+	}
+	for _, k := range kinds {
+		run := c.words.Story
+		if k.route != nil {
+			run = k.route.Story
+		}
+		x := c.exchangeOf(run, messages[k])
+		if x == nil {
+			continue
+		}
+		for _, m := range x.messages {
+			v := boxOf[m]
+			v.steps = slices.DeleteFunc(v.steps, func(s *story.Step) bool { return s == m })
+			v.equal = append(v.equal, m)
+			if !slices.Contains(v.exchanges, x) {
+				v.exchanges = append(v.exchanges, x)
 			}
 		}
 	}
 }
 
-// markExchange replaces the messages like a given one with a row, if they are a complete exchange.
-func (c *canvas) markExchange(boxes []*vertex, message *story.Step) {
-	label := c.words.Label(message)
-	like := func(s *story.Step) bool {
-		sameRelation := s.Kind == story.Message && s.Tuple.Relation == message.Tuple.Relation
-		return sameRelation && s.Time == message.Time && c.words.Fate(s) == "" && c.words.Label(s) == label
+// link is a sender and a receiver.
+type link [2]string
+
+// exchangeOf returns the exchange among the equal messages of a round, or nil. A derivation reads only a
+// quorum at each receiver, so the run decides whether a sender reaches all of them.
+func (c *canvas) exchangeOf(run *story.Story, equal []*story.Step) *exchange {
+	differsInPart := len(c.splitByDifference([][]*story.Step{equal})) > 1
+	if len(equal) < 2 || differsInPart || slices.ContainsFunc(equal, c.words.IsMarked) {
+		return nil
 	}
-	var senders []*vertex
-	var nodes, names []string
-	var sent []*story.Step
-	for _, v := range boxes {
-		if own := slices.DeleteFunc(slices.Clone(v.steps), func(s *story.Step) bool { return !like(s) }); len(own) > 0 {
-			senders, sent = append(senders, v), append(sent, own...)
-			nodes, names = append(nodes, v.nodes[0]), append(names, c.words.Name(v.nodes[0]))
-		}
+	x := &exchange{label: c.words.Label(equal[0]), messages: slices.Clone(equal)}
+	x.receivers = c.nodesAmong(equal, receiverOf)
+	sent := c.linksLike(run, equal[0])
+	x.messages = slices.DeleteFunc(x.messages, func(m *story.Step) bool {
+		return slices.ContainsFunc(x.receivers, func(to string) bool { return to != m.Node && !sent[link{m.Node, to}] })
+	})
+	isEcho := func(m *story.Step) bool { return m.Node == m.To }
+	lacksEcho := func(m *story.Step) bool { return x.receives(m.Node) && !sent[link{m.Node, m.Node}] }
+	x.toSelf = slices.ContainsFunc(x.messages, isEcho) && !slices.ContainsFunc(x.messages, lacksEcho)
+	if !x.toSelf {
+		x.messages = slices.DeleteFunc(x.messages, isEcho)
 	}
-	complete, toSelf := isExchange(nodes, sent)
-	differsInPart := len(c.splitByDifference([][]*story.Step{sent})) > 1
-	if !complete || differsInPart || slices.ContainsFunc(sent, c.words.IsMarked) {
-		return
+	senders := c.nodesAmong(x.messages, senderOf)
+	// Senders that are no receivers share a box anyway, and only a brief lineage needs the saved rows.
+	savesRoom := slices.ContainsFunc(senders, x.receives) || (c.brief && len(x.receivers) > 1)
+	// Otherwise the row would add more messages than a quorum explains, as in a chain of relays.
+	hasQuorum := len(x.messages) > len(c.nodesAmong(x.messages, receiverOf))
+	if len(senders) < 2 || !savesRoom || !(hasQuorum || slices.Equal(senders, x.receivers)) {
+		return nil
 	}
-	rest := func(v *vertex) []*story.Step { return slices.DeleteFunc(slices.Clone(v.steps), like) }
-	for _, v := range senders {
-		if v.exchange != "" || c.isSingledOut(v) || v.hasEdgeInRound(boxes) ||
-			!c.sameRows(rest(v), rest(senders[0])) {
-			return
-		}
-	}
-	row := label + c.words.Word(" → each other", " ↔")
-	if toSelf {
-		row = label + " → " + strings.Join(names, ", ")
-	}
-	for _, v := range senders {
-		v.steps, v.equal, v.exchange, v.exchanged = rest(v), slices.Clone(v.steps), row, sent
-	}
+	return x
 }
 
-// exchangeLabel returns the redundancy that the messages of an exchange share, or states that it varies.
-func (c *canvas) exchangeLabel(v *vertex) string {
-	var labels []string
-	for _, m := range v.exchanged {
-		if m.Travels() {
-			labels = append(labels, c.redundancyOf(m))
-		}
-	}
-	labels = slices.Compact(labels)
-	if len(labels) > 1 {
-		return c.words.Word("redundancy varies", "?/n")
-	}
-	return strings.Join(labels, "")
+func senderOf(m *story.Step) string   { return m.Node }
+func receiverOf(m *story.Step) string { return m.To }
+
+// nodesAmong returns one end of some messages, in the order of the run's nodes.
+func (c *canvas) nodesAmong(messages []*story.Step, end func(*story.Step) string) []string {
+	return slices.DeleteFunc(slices.Clone(c.words.Run.Nodes()), func(node string) bool {
+		return !slices.ContainsFunc(messages, func(m *story.Step) bool { return end(m) == node })
+	})
 }
 
-// isExchange reports whether each of several nodes sends to all others and to nobody else. Either all
-// or none of them must send to themselves too.
-func isExchange(nodes []string, sent []*story.Step) (complete, toSelf bool) {
-	links := map[[2]string]bool{}
-	for _, m := range sent {
-		if !slices.Contains(nodes, m.To) {
-			return false, false
+// linksLike returns the links on which a run delivers a message like a given one, in the same round.
+func (c *canvas) linksLike(run *story.Story, like *story.Step) map[link]bool {
+	links, payload := map[link]bool{}, c.words.Payload(like.Tuple)
+	for _, m := range run.Index.Messages {
+		isAlike := m.Time == like.Time && m.Tuple.Relation == like.Tuple.Relation
+		if isAlike && !m.Lost() && !m.Late() && c.words.Payload(m.Tuple) == payload {
+			links[link{m.Node, m.To}] = true
 		}
-		links[[2]string{m.Node, m.To}] = true
-		toSelf = toSelf || m.Node == m.To
 	}
-	receivers := len(nodes) - 1
-	if toSelf {
-		receivers++
+	return links
+}
+
+func (x *exchange) receives(node string) bool { return slices.Contains(x.receivers, node) }
+
+// sameExchanges reports whether the rows for the exchanges of two nodes are true of both together.
+func sameExchanges(a, b *vertex) bool {
+	return slices.EqualFunc(a.exchanges, b.exchanges, func(x, y *exchange) bool {
+		return x == y && (x.toSelf || x.receives(a.nodes[0]) == x.receives(b.nodes[0]))
+	})
+}
+
+func (c *canvas) names(nodes []string) string {
+	var names []string
+	for _, node := range nodes {
+		names = append(names, c.words.Name(node))
 	}
-	return len(nodes) > 1 && len(links) == len(nodes)*receivers, toSelf
+	return strings.Join(names, ", ")
+}
+
+// exchangeRows returns the row of an exchange in a box of its senders, with its labels.
+func (c *canvas) exchangeRows(v *vertex, x *exchange, width float64) []row {
+	isSender := func(node string) bool { return slices.Contains(v.nodes, node) }
+	text := " → " + c.names(x.receivers)
+	if others := slices.DeleteFunc(slices.Clone(x.receivers), isSender); !x.toSelf && x.receives(v.nodes[0]) {
+		text = " → " + c.names(others)
+		if len(v.nodes) > 1 {
+			text = strings.TrimSuffix(c.words.Word(" → each other, ", " ↔, ")+c.names(others), ", ")
+		}
+	}
+	r := row{Block: c.Wrap(x.label+text, false, c.Chain, width, c.NextNumber(false))}
+	if c.marksDifference(x.messages) {
+		r.fill = c.Mark
+	}
+	own := slices.DeleteFunc(slices.Clone(x.messages), func(m *story.Step) bool { return !isSender(m.Node) })
+	labels := c.exchangeLabels(x, own)
+	if len(labels) == 1 {
+		return c.annotate(r, labels[0], c.drawnAgain(own...), width)
+	}
+	rows := c.annotate(r, "", c.drawnAgain(own...), width)
+	for _, label := range labels {
+		rows = append(rows, row{Block: c.Wrap(label, true, c.Result, width, "")})
+	}
+	return rows
+}
+
+// exchangeLabels returns the redundancy of some messages of an exchange: a label for the receivers that have
+// the same quorum, or else for such senders.
+func (c *canvas) exchangeLabels(x *exchange, messages []*story.Step) []string {
+	messages = slices.DeleteFunc(slices.Clone(messages), func(m *story.Step) bool { return !m.Travels() })
+	if !slices.ContainsFunc(messages, func(m *story.Step) bool { return c.redundancyOf(m) != "" }) {
+		return nil
+	}
+	if labels := c.labelsBy(x, messages, receiverOf, c.words.Word("to ", "→ ")); labels != nil {
+		return labels
+	}
+	if labels := c.labelsBy(x, messages, senderOf, c.words.Word("from ", "← ")); labels != nil {
+		return labels
+	}
+	return []string{c.words.Word("redundancy varies", "?/n")}
+}
+
+// labelsBy labels the nodes at one end of some messages. It returns nil unless each node has a single label,
+// which counts only messages of that node.
+func (c *canvas) labelsBy(x *exchange, messages []*story.Step, end func(*story.Step) string, prefix string) []string {
+	labelOf, senders := map[string]string{}, c.nodesAmong(x.messages, senderOf)
+	for _, m := range messages {
+		label := c.redundancyOf(m)
+		isForeign := func(other *story.Step) bool { return end(other) != end(m) }
+		if label != "" && slices.ContainsFunc(m.Message().Redundancy.Group, isForeign) {
+			return nil
+		}
+		if label != "" && x.toSelf && x.receives(end(m)) && slices.Contains(senders, end(m)) {
+			label = c.words.RedundancyOfOthers(m)
+		}
+		if known, ok := labelOf[end(m)]; ok && known != label {
+			return nil
+		}
+		labelOf[end(m)] = label
+	}
+	var texts []string
+	nodesWith, nodes := map[string][]string{}, c.nodesAmong(messages, end)
+	for _, node := range nodes {
+		label := labelOf[node]
+		if label != "" && nodesWith[label] == nil {
+			texts = append(texts, label)
+		}
+		nodesWith[label] = append(nodesWith[label], node)
+	}
+	all := c.nodesAmong(x.messages, end)
+	for i, label := range texts {
+		switch with := nodesWith[label]; {
+		case len(all) == 1:
+		case len(with) == len(all):
+			texts[i] = prefix + c.words.Word("each", "*") + ": " + label
+		default:
+			texts[i] = prefix + c.names(with) + ": " + label
+		}
+	}
+	return texts
 }
