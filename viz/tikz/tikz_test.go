@@ -61,7 +61,7 @@ func TestEscape(t *testing.T) {
 		`a_b`: `a\_b`, `50%`: `50\%`, `\x`: `\textbackslash{}x`, `{a}`: `\{a\}`, `--`: `{-}{-}`, "é": "é", "日": `\mollychar{日}{U+65E5}`, "\x00": "U+0000", "a b": `a\ b`,
 		"⊥": `\mollysymbol{⊥}{\bot}`, "ε": `\mollysymbol{ε}{\varepsilon}`,
 	} {
-		if got := escape(text); got != want {
+		if got := escape(text, inLabel); got != want {
 			t.Errorf("%q is written as %s, want %s", text, got, want)
 		}
 	}
@@ -70,7 +70,7 @@ func TestEscape(t *testing.T) {
 const symbols = "αβγδεζηθικλμνξοπρςστυφχψω ΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩ ⊥⊤∅∈∉∪∩⊂⊆∀∃⟨⟩₁₂"
 
 func TestSymbolsAreTypeset(t *testing.T) {
-	if got := escape(symbols); strings.Contains(got, "U+") {
+	if got := escape(symbols, inLabel); strings.Contains(got, "U+") {
 		t.Errorf("pdfLaTeX would print a character code: %s", got)
 	}
 }

@@ -34,10 +34,12 @@ type box struct {
 	first, last int // its rounds, which differ only if it is folded
 	rows        []string
 	folded      bool
+	again       []int // the rounds in which one of its rows recurs
 }
 
 var (
 	goalPlace = regexp.MustCompile(`^(.*) @(\d+)(?:–(\d+))?`)
+	again     = regexp.MustCompile(`again (?:\d+× in )?@(\d[\d, …–]*)`)
 	word      = regexp.MustCompile(`[\pL\d_.?-]+`)
 )
 
@@ -50,14 +52,38 @@ func readBox(it scene.Item) box {
 	b := box{nodes: strings.Split(place[1], ", "), rows: lines[:len(lines)-1], folded: it.Class == "step folded"}
 	b.first, _ = strconv.Atoi(place[2])
 	b.last, _ = strconv.Atoi(cmp.Or(place[3], place[2]))
+	for _, rounds := range again.FindAllStringSubmatch(strings.Join(b.rows, "\n"), -1) {
+		b.again = append(b.again, readRounds(rounds[1])...)
+	}
 	return b
+}
+
+// readRounds expands a list such as "4, 6", "4–9" or "4, 6, …, 14".
+func readRounds(text string) (rounds []int) {
+	step := 0 // of the gap before the next number
+	for _, part := range strings.Fields(strings.NewReplacer(",", "", "–", " – ").Replace(text)) {
+		n := len(rounds)
+		switch part {
+		case "–":
+			step = 1
+		case "…":
+			step = rounds[n-1] - rounds[n-2]
+		default:
+			last, _ := strconv.Atoi(part)
+			for step > 0 && rounds[len(rounds)-1]+step < last {
+				rounds = append(rounds, rounds[len(rounds)-1]+step)
+			}
+			rounds, step = append(rounds, last), 0
+		}
+	}
+	return rounds
 }
 
 func hasWord(text, wanted string) bool { return slices.Contains(word.FindAllString(text, -1), wanted) }
 
 // covers reports whether a box is for the node and the round of a step.
 func (b box) covers(s *story.Step) bool {
-	return slices.Contains(b.nodes, s.Node) && b.first <= s.Time && s.Time <= b.last
+	return slices.Contains(b.nodes, s.Node) && ((b.first <= s.Time && s.Time <= b.last) || slices.Contains(b.again, s.Time))
 }
 
 // sends reports whether a box has a row for a message to a node. A folded box names only relations, and
@@ -103,9 +129,38 @@ func (c *checker) drawnGoal(ctx context.Context) {
 		c.report("silent omission", "the goal needs messages that are neither drawn nor marked as omitted")
 	}
 	c.requests(shown)
+	for _, b := range boxes {
+		c.receivers(b)
+	}
 	for _, it := range c.Lineage.Items {
 		if it.Edge != nil {
 			c.dependency(strings.TrimPrefix(it.Class, "edge "), boxes[it.Edge.From], boxes[it.Edge.To])
+		}
+	}
+}
+
+// receivers checks that each node of a box sends the message of a row to each receiver of that row, in the
+// run of some route. One row can stand for many senders, and for more messages than the derivation reads.
+func (c *checker) receivers(b box) {
+	if b.folded {
+		return
+	}
+	p := c.Run.Program()
+	for _, s := range c.Story.Steps {
+		if s.Kind != story.Message || s.Time != b.first || !slices.Contains(b.nodes, s.Node) {
+			continue
+		}
+		name := p.SourceName(s.Tuple.Relation)
+		for _, from := range b.nodes {
+			for _, to := range c.Run.Nodes() {
+				isIt := func(m *story.Step) bool {
+					return m.Node == from && m.To == to && m.Time == s.Time && m.Tuple.Relation == s.Tuple.Relation
+				}
+				sends := func(d *story.Story) bool { return slices.ContainsFunc(d.Index.Messages, isIt) }
+				if from != to && b.sends(name, to) && !slices.ContainsFunc(c.derivations, sends) {
+					c.report("false message", "%s does not send %s to %s at time %d", from, name, to, s.Time)
+				}
+			}
 		}
 	}
 }

@@ -71,8 +71,8 @@ func (l *loop) conditionsOf(goal support.Goal) (c conditions) {
 	for _, crash := range l.exemptions(goal) {
 		required = and(required, a.Reaches(support.Goal{crash}).Not())
 	}
-	c.reached = a.Substitute(and(required, holds), l.whole)
-	c.missed = a.Substitute(and(required, holds.Not()), l.whole)
+	c.reached = a.Substitute(l.ctx, and(required, holds), l.whole)
+	c.missed = a.Substitute(l.ctx, and(required, holds.Not()), l.whole)
 	c.cut = and(c.reached, a.Fair(), holds.Not())
 	c.breaks = and(c.cut, required)
 	return c
@@ -150,8 +150,11 @@ func (l *loop) unlessLimit(err error) error {
 
 // findCut searches for a scenario that cuts all routes. It returns nil if they suffice.
 func (l *loop) findCut(smallest bool) (*Cut, error) {
+	if err := context.Cause(l.ctx); err != nil { // the condition alone takes a pass over the circuit
+		return nil, err
+	}
 	q := support.Query{Fewer: l.Fewer, Smallest: smallest}
-	q.Condition = l.adversary.Substitute(l.cut, l.working(l.Has))
+	q.Condition = l.adversary.Substitute(l.ctx, l.cut, l.working(l.Has))
 	for _, k := range l.Kinds {
 		q.Free = append(q.Free, l.stops[k])
 	}
@@ -272,7 +275,7 @@ func (l *loop) label() error {
 		for _, k := range own {
 			without[l.stops[k]] = circuit.True
 		}
-		q := support.Query{Condition: l.adversary.Substitute(l.cut, without), Fewer: l.Fewer, Smallest: true}
+		q := support.Query{Condition: l.adversary.Substitute(l.ctx, l.cut, without), Fewer: l.Fewer, Smallest: true}
 		other, err := l.findRoute(q)
 		if err := l.unlessLimit(err); err != nil {
 			return err

@@ -33,6 +33,9 @@ type budget struct {
 // symmetryWork limits all proofs of symmetry together. Beyond it, only small groups get a quorum.
 const symmetryWork = 2 * meter.Second
 
+// trialsWork limits the runs of one pass, each of which can be long.
+const trialsWork = 2 * meter.Second
+
 // countingWork limits the counting of attempts, which takes most of the runs. Beyond it, a message is only
 // known to be resent. A figure with that many messages has no room for the counts anyway.
 const countingWork = meter.Second / 20
@@ -51,7 +54,7 @@ type trials struct {
 // survives reports whether the goal holds if the messages of some sets are lost.
 func (x *trials) survives(sets ...func(eval.Message) bool) bool {
 	x.budget.runs++
-	if x.budget.exhausted || x.budget.runs > maxTrials {
+	if x.budget.exhausted || x.budget.runs > maxTrials || x.budget.work > trialsWork {
 		x.budget.exhausted = true
 		return false
 	}

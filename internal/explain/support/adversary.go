@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"
+	"molly/internal/base/meter"
 )
 
 // Adversary searches the admissible executions of a weakened program. It either chooses whole
@@ -50,8 +51,12 @@ func (a *Adversary) Fair() circuit.Lit {
 }
 
 // Substitute rebuilds a condition with other values for some variables. It caches its results in known.
-func (a *Adversary) Substitute(l circuit.Lit, known map[circuit.Lit]circuit.Lit) circuit.Lit {
-	return substitute(a.Circuit, l, known)
+func (a *Adversary) Substitute(ctx context.Context, l circuit.Lit, known map[circuit.Lit]circuit.Lit) circuit.Lit {
+	const workPerGate = 4
+	before := len(known)
+	result := substitute(a.Circuit, l, known)
+	meter.Charge(ctx, workPerGate*meter.Work(len(known)-before))
+	return result
 }
 
 // Query asks for a scenario.
@@ -71,6 +76,9 @@ type Solution struct {
 
 // Solve returns nil if no scenario satisfies a query.
 func (a *Adversary) Solve(ctx context.Context, q Query) (*Solution, error) {
+	if err := context.Cause(ctx); err != nil { // the encoding alone takes a pass over the circuit
+		return nil, err
+	}
 	model, required, given := a.run.Spec, q.Condition, failure.Scenario(nil)
 	if !a.anyInputs {
 		model, required = extending(a.run, a.Circuit, q.Condition)
