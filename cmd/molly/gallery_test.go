@@ -18,7 +18,7 @@ var (
 	image       = regexp.MustCompile(`!\[[^\]]+\]\((?:docs/|\.\./)?(gallery/[^)]+)\)`)
 )
 
-// The diagrams in docs/gallery match the output of the documented commands.
+// The diagrams in docs/gallery match the output of the documented commands, and so do their captions.
 func TestGallery(t *testing.T) {
 	page := readPage(t, "docs/figures.md") + readPage(t, "docs/internals/gallery.md") + readPage(t, "docs/bugs.md")
 	// These pages draw their own programs.
@@ -53,6 +53,7 @@ func TestGallery(t *testing.T) {
 		}
 		defer os.Remove(m[3])
 	}
+	prose := strings.Join(strings.Fields(strings.ReplaceAll(page, "\n> ", "\n")), " ") // a caption is a block quote
 	var drawn []string
 	commands := drawCommand.FindAllStringSubmatch(page, -1)
 	for _, m := range commands {
@@ -66,6 +67,10 @@ func TestGallery(t *testing.T) {
 		if code := run(words(m[1]), nil, &stdout, &stderr); code != exitOK {
 			t.Errorf("molly %s ends with %d: %s", m[1], code, stderr.String())
 			continue
+		}
+		_, caption, _ := strings.Cut(stdout.String(), "Caption of "+m[2]+": ")
+		if !strings.Contains(prose, strings.Join(strings.Fields(caption), " ")) {
+			t.Errorf("the page of %s lacks its caption: %s", m[2], caption)
 		}
 		got, err := os.ReadFile(m[2])
 		if err != nil {

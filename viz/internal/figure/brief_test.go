@@ -118,7 +118,7 @@ func TestLossLeavesAnAllToAllRound(t *testing.T) {
 }
 
 func TestFaultWithoutEffectIsAtItsRound(t *testing.T) {
-	lineage := bundledOutcome(t, "starter/paxos", `chosen("p1", "x")`, `input=start("p1")@1`, "outage=a3@2..4").Lineage
+	lineage := bundledOutcome(t, "starter/paxos", `chosen("p1", "x")`, `input=start("p1")@1`, "outage=a3@2..3").Lineage
 	outage := boxWith(t, lineage, "goes down").Node.Box
 	if later := boxWith(t, lineage, "p1 @3").Node.Box; outage.Y0 < later.Y1 {
 		t.Errorf("the outage in round 2 is at %.0f, above a step of round 3 at %.0f", outage.Y0, later.Y1)
