@@ -37,7 +37,7 @@ const symmetryWork = 2 * meter.Second
 const trialsWork = 2 * meter.Second
 
 // countingWork limits the counting of attempts, which takes most of the runs. Beyond it, a message is only
-// known to be resent. A figure with that many messages has no room for the counts anyway.
+// known to be resent.
 const countingWork = meter.Second / 20
 
 func newBudget() *budget { return &budget{symmetry: meter.NewBudget(symmetryWork)} }

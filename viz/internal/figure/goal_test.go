@@ -52,8 +52,12 @@ func TestGoodOutcomes(t *testing.T) {
 		for _, f := range []figure.Figure{figure.Lineage(outcome.Story, column), figure.Chart(outcome.Story, column)} {
 			checkFits(t, c.spec, f.Scene)
 			t.Logf("%s: %.0f mm", c.spec, f.H/millimetre)
-			if f.H > 110*millimetre+1 {
-				t.Errorf("%s is taller than 110 mm", c.spec)
+			tallest := 110.0
+			if !strings.HasPrefix(c.spec, "starter/") {
+				tallest = 200
+			}
+			if f.H > tallest*millimetre+1 || strings.Contains(visibleText(f), "folded") {
+				t.Errorf("%s is taller than %.0f mm, or folded", c.spec, tallest)
 			}
 			for _, phase := range strings.Fields(c.phases) {
 				sends := func(s *story.Step) bool {

@@ -59,6 +59,9 @@ func TestLineagesShowRedundancy(t *testing.T) {
 	}
 	for _, c := range volume.Sample(3, cases) {
 		outcome := drawnOutcome(t, c.spec, c.goal, c.eot, definitions(c.define)...)
+		short := column
+		short.Height = 110 * millimetre
+		outcome.Lineage = figure.Lineage(outcome.Story, short).Scene
 		for _, p := range outcome.Check(t.Context(), nil) {
 			t.Errorf("%s: %s: %s", c.spec, p.Kind, p.Detail)
 		}
@@ -176,7 +179,7 @@ func TestFalseLineagesAreRejected(t *testing.T) {
 	}
 }
 
-// A route that does not fit is one box, and one line has the attempts of all messages.
+// A route that does not fit is one box, and one line states that all messages are resent.
 func TestLongRouteIsFolded(t *testing.T) {
 	tier.Slow(t, "measures two long routes")
 	outcome := drawnOutcome(t, "standby", `replied("c")`, 18)
@@ -187,7 +190,7 @@ func TestLongRouteIsFolded(t *testing.T) {
 		t.Errorf("%s: %s", p.Kind, p.Detail)
 	}
 	text := visibleText(figure.Figure{Scene: outcome.Lineage})
-	wanted := []string{"folded: 14 messages", "route 2, needed if l1 crashes @6", "Every message is resent"}
+	wanted := []string{"folded: 14 messages", "route 2, needed if l1 crashes @6", "Resent if lost: all messages"}
 	for _, want := range wanted {
 		if !strings.Contains(text, want) || outcome.Lineage.H > short.Height {
 			t.Errorf("the lineage lacks %q, or is too tall with %.0f mm:\n%s",

@@ -22,7 +22,11 @@ func withRoom(s *story.Story, f Figure, o Options) Figure {
 		return f
 	}
 	_, _, perRow := bestLineage(s, f.Steps, o)
-	for _, o.spacing = range spacings {
+	choices := spacings
+	if o.brief { // it has many layers, so the most room would fill the page
+		choices = spacings[1:]
+	}
+	for _, o.spacing = range choices {
 		if picture, _ := drawLineage(s, f.Steps, o, perRow); picture.H <= limit {
 			f.Scene = picture
 			break
