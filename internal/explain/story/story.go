@@ -43,8 +43,8 @@ type Story struct {
 	Shortfall *facts.Guard
 	// Moments are the run up to the violation, by time and node. The story of a goal has none.
 	Moments []*Moment
-	// Slice is the part of the moments that a cause and a chart show. Omitted counts the steps and
-	// receipts of the handlers that it lacks.
+	// Slice is the part of the moments that a cause and a chart show, with the guards that withhold a tuple.
+	// Omitted counts the steps and receipts of the handlers that it lacks.
 	Slice   []*Moment
 	Omitted int
 	Lines   []*Line // the slice without its repetition
@@ -69,11 +69,13 @@ type Story struct {
 	StoredLabels map[string]string // those of the spec, for the text of an outline
 
 	builder *builder
-	looks   map[*Step]*Look
-	edit    Edit
-	pinned  []place       // see [Story.Show]
-	longest int           // see [Story.SliceAbove]
-	endings map[*Step]int // the level from which [Story.Drawn] adds each change
+	// withholders are the refusals that withhold a tuple of the conflict, and that no moment has.
+	withholders []*Step
+	looks       map[*Step]*Look
+	edit        Edit
+	pinned      []place       // see [Story.Show]
+	longest     int           // see [Story.SliceAbove]
+	endings     map[*Step]int // the level from which [Story.Drawn] adds each change
 }
 
 // builder builds a story from the steps of its run.
@@ -99,7 +101,7 @@ func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {
 
 // Tell explains a violation: a tuple of never or of a transient relation that holds in the run, or a
 // required tuple that does not. It costs at most one concrete run per fault, and the tests of
-// [waits.Find]. rerunWork limits those tests, and each other search that extends the run; 0 selects
+// [waits.Find] and [waits.Withholding]. rerunWork limits those tests, and each other search that extends the run; 0 selects
 // [waits.DefaultWork]. The error is the context's.
 func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact, rerunWork meter.Work) (*Story, error) {
 	if ctx.Err() != nil {
@@ -119,6 +121,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact, rerunWork m
 		b.connectFaults,
 		b.findLastRemovals,
 		b.linkRemarks,
+		b.followAbsences, // those that no remark explains
 		b.linkFutileRetries,
 		b.markChains,  // again, for the roots that faults and remarks add
 		b.hideDetails, // before the levels, because a hidden step adds no distance
@@ -207,7 +210,7 @@ func (s *Story) MaxLevel() int {
 
 // All lists the steps of the run, of its waits and of the derivation, in the order of [Story.Steps].
 func (s *Story) All() []*Step {
-	list := slices.Clone(s.Waits)
+	list := slices.Concat(s.Waits, s.withholders)
 	for _, m := range s.Moments {
 		list = append(list, m.Steps...)
 	}
