@@ -31,7 +31,6 @@ func (q *inquiry) guards() (abnormal, normal []candidate) {
 // failingGuards lists the guards of the rules on which the goal depends, in the order of the source.
 func (q *inquiry) failingGuards() (list []*guard) {
 	p := q.History.Program
-	q.readers = waiver.ReadersIn(p)
 	relevant := p.Cone([]datalog.RelID{q.Goal.Relation}, nil)
 	for i := range p.Rules {
 		rule := &p.Rules[i]
@@ -66,6 +65,9 @@ func (q *inquiry) isOfProtocol(rule *datalog.Rule) bool {
 // lists each of its columns instead.
 func (q *inquiry) premisesOf(rule *datalog.Rule) (list []waiver.Premise) {
 	h := q.History
+	if q.readers == nil {
+		q.readers = waiver.ReadersIn(h.Program)
+	}
 	varies := func(l datalog.Literal) bool {
 		return l.Kind == datalog.Positive && !h.Constant[l.Atom.Relation] && !facts.IsStamp(h.Program, rule, l)
 	}

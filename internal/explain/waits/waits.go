@@ -109,7 +109,7 @@ type inquiry struct {
 	stuck   *rerun // without lifts
 	healthy healthyRun
 
-	readers    waiver.Readers           // set by failingGuards
+	readers    waiver.Readers           // nil until premisesOf needs it
 	needsEvent func(*datalog.Rule) bool // nil until isEvent needs it
 }
 
