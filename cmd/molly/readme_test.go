@@ -401,7 +401,7 @@ func TestNamedTests(t *testing.T) {
 		"eval/internal/mutex", "internal/dev/sugar",
 		"internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl",
 		"internal/tolerance", "internal/explain/linear", "internal/explain/support",
-		"internal/decide", "internal/guided", "internal/machine", "cmd/molly",
+		"internal/decide", "internal/guided", "internal/machine", "history", "cmd/molly",
 	} {
 		files, err := filepath.Glob(filepath.Join("../..", room, "*_test.go"))
 		if err != nil {

@@ -73,7 +73,7 @@ var rows = []row{
 
 	{"fuzz/Go", "events with a history", nil, 10_000, 100_000, 10, plan, "OPS=1 " + fuzz + "--events $N", "no violation"},
 	{"fuzz/process", "events with a history", nil, 1000, 10_000, 10, plan, "molly fuzz --plan plan.json -j 1 --runs 1 --events $N " + processes, "no violation"},
-	{"fuzz", "events of Raft", nil, 10_000, 100_000, 10, "", "molly fuzz raft -j 1 --runs 1 --events $N", "no violation"},
+	{"fuzz", "events with a growing state", nil, 1000, 10_000, 100, "", "molly fuzz raft -j 1 --runs 1 --events $N", "no violation"},
 	{"explore/Go", "events", nil, 24, 76, 10, "", "ledger explore --events $N", "states"},
 	{"minimize/Go", "requests", nil, 50, 500, 100, longFailure, "LIMIT=$N ledger minimize f/*.trace -j 1", "full"},
 	{"replay/Go", "requests", nil, 4000, 40_000, 10, longFailure, "LIMIT=$N ledger replay f", "full"},

@@ -53,5 +53,6 @@ func explain(ctx context.Context, q *molly.Question, tuple string) (string, erro
 	if err != nil {
 		return "", err
 	}
-	return why.Text(provenance.TextOptions{}), nil
+	// The other interfaces limit the depth too. Without a limit, the indentation alone is quadratic.
+	return why.Text(provenance.TextOptions{Depth: 100}), nil
 }
