@@ -83,9 +83,15 @@ func (c *chart) draw() *scene.Scene {
 	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{
 		Line(0, c.header, c.W, c.header, rule), Line(0, c.bottom, c.W, c.bottom, rule),
 	}}
-	slices.Reverse(c.late)
-	items := slices.Concat(c.bands, c.lifelines(), heads, c.drawBars(), []scene.Item{rules}, c.late, c.lines, c.boxes)
+	items := slices.Concat(c.bands, c.lifelines(), heads, c.drawBars(), []scene.Item{rules}, c.allLines(), c.boxes)
 	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
+}
+
+// allLines returns the arrows and leaders, from the back.
+func (c *chart) allLines() []scene.Item {
+	behind := slices.Clone(c.late)
+	slices.Reverse(behind)
+	return append(behind, c.lines...)
 }
 
 // measure sets the width of the lanes.

@@ -65,7 +65,7 @@ func DrawOutline(content Script, rows []Row, o Options) *scene.Scene {
 	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{
 		Line(0, c.header, c.W, c.header, rule), Line(0, c.bottom, c.W, c.bottom, rule),
 	}}
-	items := slices.Concat(c.bands, c.lifelines(), bars, heads, []scene.Item{rules}, c.lines, c.boxes)
+	items := slices.Concat(c.bands, c.lifelines(), bars, heads, []scene.Item{rules}, c.allLines(), c.boxes)
 	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
 }
 

@@ -80,5 +80,5 @@ func (c *outline) marks(r Row, level, boxLeft float64) {
 		c.arrow(m, Point(from, y), Point(to, y))
 	}
 	leader := Line(leaderStart, level, boxLeft, level, c.Pen(c.Rule, 0.4, 0.5, 1.2))
-	c.lines = slices.Insert(c.lines, 0, scene.Item{Class: "leader", Shapes: []scene.Shape{leader}})
+	c.late = append(c.late, scene.Item{Class: "leader", Shapes: []scene.Shape{leader}})
 }
