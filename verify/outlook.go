@@ -65,7 +65,7 @@ func (w *World) clearsIn(ctx context.Context, p *datalog.Program, sc failure.Sce
 		return 0
 	}
 	subject := obligation.Subject{Evaluator: ev, Spec: o.Spec, Scenario: sc, OnlyExpected: o.Outcomes == FailureFree, Counts: counts}
-	run, err := subject.Continue(ctx, 2*(o.Spec.EOT+extraRounds))
+	run, err := subject.ContinueCompact(ctx, 2*(o.Spec.EOT+extraRounds))
 	if err != nil || len(run.Overflows()) > 0 {
 		return 0
 	}

@@ -107,7 +107,7 @@ func Outlast(ctx context.Context, source *datalog.Program, o verify.Options, fau
 	}
 	spec := o.Spec
 	for extra := min(rounds, 2*freeRounds); ; extra *= 2 { // a limit on the work can end the longer runs
-		run, err := subject.Continue(ctx, spec.EOT+extra)
+		run, err := subject.ContinueCompact(ctx, spec.EOT+extra)
 		if err != nil {
 			return nil, err
 		}

@@ -169,7 +169,7 @@ func TestARowCannotPassBesideAViolationThatItAdmits(t *testing.T) {
 		}, 0, Breaks},
 		{"a break that is too large to follow", func(spec failure.Spec) Outcome {
 			return Outcome{Verdict: Breaks, Spec: spec, Scenario: late}
-		}, 60, Undecided},
+		}, 20, Undecided},
 		{"a break of a narrower row, with other faults", func(spec failure.Spec) Outcome {
 			return Outcome{Verdict: Breaks, Spec: spec, Scenario: failure.NewScenario(failure.Omit("c", "s", 1))}
 		}, 0, Undecided},

@@ -142,6 +142,7 @@ func describe(f *pflag.Flag) (syntax, description string) {
 	var alone pflag.FlagSet
 	alone.AddFlag(f)
 	syntax, description, _ = strings.Cut(strings.TrimSpace(alone.FlagUsages()), "   ")
+	syntax = strings.TrimSuffix(syntax, "[=true|false]") // a switch needs no value
 	if strings.HasPrefix(syntax, "--") {
 		syntax = "    " + syntax
 	}

@@ -10,8 +10,7 @@ import (
 	"molly/failure"
 )
 
-// Continuation is the run of a counterexample with more rounds, but no further faults or inputs. It is
-// compact, so it has no derivations.
+// Continuation is the run of a counterexample with more rounds, but no further faults or inputs.
 type Continuation struct {
 	*eval.Run
 	Last int // the last time at which the run could end with a violated obligation
@@ -99,12 +98,24 @@ func Continue(
 
 // Continue is [Continue] for a subject.
 func (s Subject) Continue(ctx context.Context, until int) (Continuation, error) {
+	return s.continueWith(ctx, s.Evaluator.Run, until)
+}
+
+// ContinueCompact is [Subject.Continue] with [eval.Evaluator.RunCompact], for a caller that reads only
+// tuples and violations.
+func (s Subject) ContinueCompact(ctx context.Context, until int) (Continuation, error) {
+	return s.continueWith(ctx, s.Evaluator.RunCompact, until)
+}
+
+type evaluation func(context.Context, failure.Spec, failure.Scenario) (*eval.Run, error)
+
+func (s Subject) continueWith(ctx context.Context, evaluate evaluation, until int) (Continuation, error) {
 	ev, longer := s.Evaluator, s.Spec
 	longer.EOT = until
-	run, err := ev.RunCompact(ctx, longer, s.Scenario)
+	run, err := evaluate(ctx, longer, s.Scenario)
 	free := run // it is read only in the following cases
 	if err == nil && (s.OnlyExpected || ev.Program().JudgesPersistence()) {
-		free, err = ev.RunCompact(ctx, longer, nil)
+		free, err = evaluate(ctx, longer, nil)
 	}
 	if err != nil {
 		return Continuation{}, err

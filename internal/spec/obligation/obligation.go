@@ -43,7 +43,8 @@ func From(free *eval.Run, spec failure.Spec, onlyExpected bool) Terms {
 	for _, r := range relations {
 		first := len(t.Expected)
 		for _, f := range free.At(r, t.EOT) {
-			t.Expected = append(t.Expected, free.Fact(f))
+			// In a compact run, f can also stand for the tuple at earlier times.
+			t.Expected = append(t.Expected, datalog.Fact{Relation: r, Args: free.Args(f), Time: t.EOT})
 		}
 		slices.SortFunc(t.Expected[first:], datalog.Fact.Compare)
 	}

@@ -9,7 +9,6 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
-	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/runs"
 	"molly/internal/dev/volume"
@@ -52,9 +51,9 @@ func eachRun(t *testing.T, test func(s Subject, whole *eval.Run, source string))
 }
 
 // violations lists the violations that a complete run would have if it ended at a time.
-func violations(free, run *eval.Run, spec failure.Spec, time int) (list []datalog.Fact) {
-	spec.EOT = time
-	for _, o := range From(free, spec, false).Of(run.Lineage, circuit.New()) {
+func violations(free, run *eval.Run, s Subject, time int) (list []datalog.Fact) {
+	s.Spec.EOT = time
+	for _, o := range From(free, s.Spec, s.OnlyExpected).Of(run.Lineage, circuit.New()) {
 		if o.Violated == circuit.True {
 			list = append(list, datalog.Fact{Relation: o.Relation, Args: o.Args})
 		}
@@ -87,14 +86,19 @@ func TestSharedTablesChangeNothing(t *testing.T) {
 	var cycles, others int
 	eachRun(t, func(s Subject, whole *eval.Run, source string) {
 		ctx := t.Context()
-		c, err := s.Continue(ctx, rounds)
+		s.OnlyExpected = len(source)%2 == 0
+		complete, err := s.Continue(ctx, rounds)
 		if err != nil {
 			return // the failure-free run is too large
 		}
-		free := c.runs[len(c.runs)-1]
+		c, err := s.ContinueCompact(ctx, rounds)
+		if err != nil {
+			t.Fatal(err)
+		}
+		free := complete.runs[len(complete.runs)-1]
 		for step := 1 - rounds; step < rounds; step++ { // backward, and then forward
 			time := 1 + max(step, -step)
-			if got, want := c.violatedAt(time), violations(free, whole, s.Spec, time); !slices.EqualFunc(got, want, datalog.Fact.Equal) {
+			if got, want := c.violatedAt(time), violations(free, whole, s, time); !slices.EqualFunc(got, want, datalog.Fact.Equal) {
 				t.Fatalf("the violations at time %d are %v, want %v\n%s", time, got, want, source)
 			}
 		}

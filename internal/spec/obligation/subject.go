@@ -60,7 +60,7 @@ func (s Subject) run(ctx context.Context, until int) (_ Continuation, err error)
 		s.Spec.Inputs = s.Evaluator.Program().Choices()
 	}
 	s.Evaluator = s.Evaluator.Slice(s.Spec, s.roots()...)
-	return s.Continue(ctx, until)
+	return s.ContinueCompact(ctx, until)
 }
 
 // longest returns the number of rounds beyond which the run is not followed.

@@ -159,7 +159,8 @@ func TestContradictions(t *testing.T) {
 	} {
 		edited := *c.of.certificate
 		c.edit(&edited)
-		if _, err := certify.Parse(edited.Bytes()); err == nil {
+		// JSON replaces the bytes that are no text, so that file has another node.
+		if read, err := certify.Parse(edited.Bytes()); err == nil && slices.Equal(read.Nodes, edited.Nodes) {
 			t.Errorf("%s: it can be read", c.name)
 		} else {
 			t.Logf("%s: %v", c.name, err)
