@@ -54,13 +54,12 @@ archives:
       - internal/dev/bench/testdata/tlc
       - internal/dev/laws/doc.go
       - node/etcdraft/README.md
-      - node/process/samples
       - node/sample/lock/lock.go
       - provenance/example_ldfi_test.go
-      - verify/certify/testdata/{acl2.lsp,second.py}
-      - verify/prove/internal/proofcheck/doc.go
-      - verify/prove/internal/proofcheck/legacy.go
-      - verify/prove/internal/translate/doc.go
+      - internal/proof/trusted/certify/testdata/{acl2.lsp,second.py}
+      - internal/proof/trusted/proofcheck/doc.go
+      - internal/proof/trusted/proofcheck/legacy.go
+      - internal/proof/trusted/translate/doc.go
       - verify/prove/testdata/corner
       - verify/testdata/failure-cases.md
       - src: packed/man/*

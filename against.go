@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"molly/export/text"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
@@ -14,6 +13,7 @@ import (
 	"molly/internal/explain/story"
 	"molly/internal/explain/waits"
 	"molly/internal/explain/wording"
+	"molly/internal/output/text"
 	"molly/internal/spec/offered"
 	"molly/viz/view"
 )

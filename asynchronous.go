@@ -4,9 +4,9 @@ import (
 	"context"
 	"strings"
 
-	"molly/internal/doubt"
+	"molly/internal/code/dedalus"
+	"molly/internal/decide/doubt"
 	"molly/node"
-	"molly/node/dedalus"
 	"molly/node/trace"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/decide"
 	"molly/internal/spec/offered"
 	"molly/verify"

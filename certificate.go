@@ -8,11 +8,11 @@ import (
 	"io"
 	"os"
 
-	"molly/export/text"
 	"molly/internal/base/textfile"
 	"molly/internal/legacy"
+	"molly/internal/output/text"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
-	"molly/verify/certify"
 )
 
 // Certify creates a certificate for a verdict from Verify: the first counterexample, or a proof for

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
-	"molly/verify/certify"
 )
 
 // A certificate that is read from a file covers its own problem and smaller ones, but no other.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"molly/internal/explain/conclusion"
+	"molly/internal/decide/conclusion"
 	"molly/provenance"
 	"molly/verify"
 )

@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 
-	"molly/export/text"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
+	"molly/internal/output/text"
 	"molly/provenance"
 	"molly/verify"
 )

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"molly/datalog"
 	"molly/dedalus"
-	"molly/dedalus/lint"
+	"molly/dedalus/datalog"
+	"molly/internal/decide/lint"
 	"molly/protocols"
 	"molly/verify/expect"
 )

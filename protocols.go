@@ -11,9 +11,9 @@ import (
 	"slices"
 
 	"molly/dedalus"
-	"molly/export/text"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/nearest"
+	"molly/internal/output/text"
 	"molly/protocols"
 	"molly/verify/expect"
 )

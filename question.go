@@ -7,15 +7,15 @@ import (
 	"slices"
 	"time"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/export/text"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/nearest"
 	"molly/internal/base/setting"
 	"molly/internal/decide"
+	"molly/internal/output/text"
 	"molly/internal/spec/offered"
 	"molly/verify"
 )

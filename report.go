@@ -8,13 +8,13 @@ import (
 
 	"molly/dedalus"
 	"molly/eval"
-	"molly/export/prototype"
-	"molly/export/text"
 	"molly/failure"
+	"molly/internal/output/prototype"
+	"molly/internal/output/report"
+	"molly/internal/output/sample"
+	"molly/internal/output/text"
 	"molly/verify"
 	"molly/verify/coverage"
-	"molly/viz/report"
-	"molly/viz/sample"
 )
 
 // ReportOptions configure [Question.Report].

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"molly/internal/tolerance"
+	"molly/internal/decide/tolerance"
 	"molly/verify"
 )
 

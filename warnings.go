@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/doubt"
+	"molly/dedalus/datalog"
+	"molly/internal/decide/doubt"
 	"molly/verify"
 )
 

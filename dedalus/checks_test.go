@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 )
 
 var wanted = regexp.MustCompile(`// want (.*)`)

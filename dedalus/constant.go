@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 )
 
 func TestDeclarations(t *testing.T) {

@@ -1,7 +1,7 @@
 package dedalus
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog/naive"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 )

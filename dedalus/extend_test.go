@@ -6,8 +6,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 )
 
 // extendLibrary loads a spec that includes a bundled one, and adds a message and a clause.

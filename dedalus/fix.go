@@ -3,7 +3,7 @@ package dedalus
 import (
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 )
 

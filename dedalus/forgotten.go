@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/warn"
 )

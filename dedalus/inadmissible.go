@@ -3,7 +3,7 @@ package dedalus
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/spec/admissible"
 )

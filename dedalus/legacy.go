@@ -3,7 +3,7 @@ package dedalus
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/unit"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 )
 

@@ -3,7 +3,7 @@ package dedalus
 import (
 	"cmp"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/check"
 	"molly/dedalus/internal/form/choose"

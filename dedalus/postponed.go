@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // postponed warns about each premise p(…)@k of an invariant that reads a fact which a pause can

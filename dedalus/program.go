@@ -1,7 +1,7 @@
 package dedalus
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/lower"
 	"molly/dedalus/internal/report"

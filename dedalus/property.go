@@ -3,7 +3,7 @@ package dedalus
 import (
 	"cmp"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Select returns the program with only the named invariants and claims: see [datalog.Program.Select].

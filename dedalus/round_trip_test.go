@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 )
 
 // oddPrograms loads the unusual but valid programs in testdata/odd.

@@ -3,7 +3,7 @@ package dedalus
 import (
 	"strconv"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 	"molly/internal/base/room"

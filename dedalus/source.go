@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"

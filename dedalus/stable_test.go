@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 )
 
 // Every relation of a list is stable, whatever the number and order of clauses.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Suggestions finds clauses that a shorter language form can replace. They have the severity

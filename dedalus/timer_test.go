@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 	"molly/internal/dev/volume"
 )

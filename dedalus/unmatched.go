@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/report"
 )
 

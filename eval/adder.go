@@ -3,7 +3,7 @@ package eval
 import (
 	"math/big"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 )
 
 // In the symbolic state of a [Transition], all values of a variable can hold at once. A sum over a few

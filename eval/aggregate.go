@@ -3,8 +3,8 @@ package eval
 import (
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/internal/base/room"
 )
 

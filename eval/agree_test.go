@@ -11,11 +11,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"molly/circuit"
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/eval/satsweep"
 	"molly/failure"
 	"molly/hazard"

@@ -4,7 +4,7 @@ import (
 	"math"
 	"math/bits"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // outcome is the status of evaluating an expression.

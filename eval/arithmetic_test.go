@@ -5,7 +5,7 @@ import (
 	"math/big"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Arithmetic agrees with big integers near the 64-bit limits.

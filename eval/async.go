@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

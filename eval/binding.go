@@ -3,7 +3,7 @@ package eval
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // This file has helpers for packages that explain rule firings. A binding holds the values of a

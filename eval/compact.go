@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/census"
 )

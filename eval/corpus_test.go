@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/eval/satsweep"
 	"molly/failure"
 	"molly/internal/dev/corpus"

@@ -1,6 +1,6 @@
 package eval
 
-import "molly/circuit"
+import "molly/eval/circuit"
 
 // A count is a number in unary: literal j is the condition that more than j of some conditions hold.
 

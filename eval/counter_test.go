@@ -4,8 +4,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"molly/circuit"
 	"molly/dedalus"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

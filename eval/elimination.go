@@ -1,6 +1,6 @@
 package eval
 
-import "molly/circuit"
+import "molly/eval/circuit"
 
 // Gaussian elimination over a closed semiring (Kleene's algorithm; Lehmann, "Algebraic structures
 // for transitive closure", 1977; Tarjan, "A unified approach to path problems", 1981) solves linear

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/memlimit"
 )

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"log"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
 )
 

@@ -3,8 +3,8 @@ package eval
 import (
 	"context"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // Extend evaluates additional views of a finished symbolic evaluation, without repeating its rounds.

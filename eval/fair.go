@@ -1,7 +1,7 @@
 package eval
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Starvation lists the facts of [datalog.Program.Starving] from EFF to EOT. A run that has one is

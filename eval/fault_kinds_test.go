@@ -8,9 +8,9 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/eval/satsweep"
 	"molly/failure"
 	"molly/internal/dev/randprog"

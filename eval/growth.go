@@ -6,8 +6,8 @@ import (
 	"math"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/internal/base/memlimit"
 )
 

@@ -3,7 +3,7 @@ package eval
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // History is a tuple with the times at which it holds, sorted.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/internal/base/numeral"
 )
 

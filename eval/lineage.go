@@ -4,8 +4,8 @@ import (
 	"iter"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // FactID numbers the facts of a [Lineage]. A fact is a tuple of a relation at a time.

@@ -1,6 +1,6 @@
 package eval
 
-import "molly/circuit"
+import "molly/eval/circuit"
 
 // Linearization replaces terms with two unknowns by terms with one, where rotating proof
 // trees allows it (Ioannidis and Wong, "Transforming nonlinear recursion to linear recursion",

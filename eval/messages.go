@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // Message is a tuple sent from one location to another, or to itself.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sort"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

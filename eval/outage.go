@@ -3,8 +3,8 @@ package eval
 import (
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // While a node is down, its rules do not fire, except for observer rules, on which no state or

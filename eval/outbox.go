@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // This file collects the outputs of a single-node step: the next state, messages and lineage.

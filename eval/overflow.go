@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // Whether a rule overflows must not depend on the join order, yet a join that ends early may skip

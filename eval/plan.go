@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // A plan is a rule's join order, chosen at compile time. Bound variables narrow later lookups, and

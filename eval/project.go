@@ -3,8 +3,8 @@ package eval
 import (
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // Projection before joins: if a rule ignores some columns of an atom, facts that agree on the

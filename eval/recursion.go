@@ -3,8 +3,8 @@ package eval
 import (
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // A recursive stratum is first grounded without the literals of its own facts. The facts are then

@@ -1,7 +1,7 @@
 package eval
 
 import (
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/eval/internal/mutex"
 )
 

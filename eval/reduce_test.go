@@ -4,8 +4,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"molly/circuit"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/eval/satsweep"
 	"molly/failure"
 	families "molly/internal/dev/bench/programs"

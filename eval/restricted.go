@@ -3,7 +3,7 @@ package eval
 import (
 	"context"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

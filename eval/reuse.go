@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // In a compact run, applying some rules is a function from the tables that they read and write to the

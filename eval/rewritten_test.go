@@ -10,7 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/rewrite"
 	"molly/eval"
 	"molly/failure"

@@ -3,7 +3,7 @@ package eval
 import (
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 )
 
 // iterate solves any monotone system by Kleene iteration: the unknowns start as false, and each

@@ -3,7 +3,7 @@ package eval
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // The rules of choose reject an option X if some rival Y beats it:

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/census"
 )

@@ -3,7 +3,7 @@ package eval
 import (
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 )
 
 // closeStratum runs the deductive rules of one stratum to their least fixpoint and computes the

@@ -5,7 +5,7 @@ import (
 	"math/big"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 )
 
 // sum is a reachable sum, with its condition.

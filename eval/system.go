@@ -3,8 +3,8 @@ package eval
 import (
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // The facts of a strongly connected component are the unknowns of monotone Boolean equations

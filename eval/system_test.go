@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

@@ -1,6 +1,6 @@
 package eval
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // expr is a compiled term: constants are interned, and variables are binding slots.
 type expr struct {

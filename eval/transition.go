@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 // Transition evaluates one round of all nodes on a symbolic state, at a symbolic time. It runs

@@ -3,7 +3,7 @@ package eval
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // View selects the relations and times of a run to display.

@@ -3,7 +3,7 @@ package eval
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Overdue lists the tuples of a transient relation that violate its declaration if the run ends at

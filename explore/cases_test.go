@@ -6,10 +6,10 @@ import (
 
 	"molly/dedalus"
 	"molly/explore"
+	nodededalus "molly/internal/code/dedalus"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
-	nodededalus "molly/node/dedalus"
 	"molly/node/sample/lock"
 	"molly/node/sample/primarybackup"
 	"molly/node/sample/raft"

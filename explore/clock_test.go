@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/code/process"
 	"molly/node"
-	"molly/node/process"
 )
 
 // leaseSystem is one process that fires a timer repeatedly. At one firing, its state shows a condition on

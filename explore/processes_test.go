@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/code/process"
 	"molly/node"
-	"molly/node/process"
 )
 
 // pipeListener accepts in-memory connections.

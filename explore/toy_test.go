@@ -7,8 +7,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"molly/internal/code/process"
 	"molly/node"
-	"molly/node/process"
 )
 
 // toy is a random system in which each node is a transition table.

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/eval/satsweep"
 	"molly/failure"
 	"molly/hazard"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"log"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/tier"

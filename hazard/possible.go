@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 )
 
 // Possible reports for each function whether it is true in some admissible scenario. It needs a new

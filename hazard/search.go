@@ -3,7 +3,7 @@ package hazard
 import (
 	"context"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/cnf"
 	"molly/hazard/solver"

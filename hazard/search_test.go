@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randcircuit"

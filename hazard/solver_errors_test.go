@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randcircuit"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"molly"
 	"molly/docs"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/nearest"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/protocols"
 )
 

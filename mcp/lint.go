@@ -10,8 +10,8 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/dedalus/format"
-	"molly/export/text"
-	"molly/export/wire"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 )
 
 type lintInput struct {

@@ -11,9 +11,9 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
 	"molly/internal/front/proving"
 	"molly/internal/front/verification"
+	"molly/internal/output/text"
 	"molly/verify"
 	"molly/verify/prove"
 )

@@ -9,9 +9,9 @@ import (
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/decide"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify/coverage"
 	"molly/verify/repair"
 )

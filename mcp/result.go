@@ -7,7 +7,7 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
+	"molly/internal/output/text"
 	"molly/verify"
 )
 

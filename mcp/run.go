@@ -7,9 +7,9 @@ import (
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/front/process"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/provenance"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"molly/export/wire"
+	"molly/internal/output/wire"
 )
 
 // session is a client of a server in this process, over two pipes. The taps also receive the

@@ -8,8 +8,8 @@ import (
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"molly/export/wire"
 	"molly/internal/base/numeral"
+	"molly/internal/output/wire"
 )
 
 // maxResultSize limits the text and the JSON of a result, each, in bytes.

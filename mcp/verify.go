@@ -6,9 +6,9 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"molly"
-	"molly/export/wire"
 	"molly/internal/front/process"
 	"molly/internal/front/verification"
+	"molly/internal/output/wire"
 )
 
 type verifyInput struct {

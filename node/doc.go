@@ -10,6 +10,6 @@
 // Every event, message and timer has an [ID] derived from its causal history. A message thus has
 // the same ID in every schedule that contains its cause, and a trace replays exactly by IDs.
 //
-// Adapters build a System: node/actor for Go code, node/process for external programs, and
-// node/dedalus for Dedalus specs.
+// Adapters build a System: node/actor for Go code, internal/code/process for external programs, and
+// internal/code/dedalus for Dedalus specs.
 package node

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/internal/dev/bundled"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"

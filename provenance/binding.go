@@ -3,7 +3,7 @@ package provenance
 import (
 	"cmp"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 )
 

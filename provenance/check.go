@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Check verifies the structural invariants that [Graph] and [Kind] document, and returns all

@@ -3,7 +3,7 @@ package provenance
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 )
 

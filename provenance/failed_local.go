@@ -1,6 +1,6 @@
 package provenance
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // LocalStep is one round of one node, outside a synchronous run.
 type LocalStep struct {

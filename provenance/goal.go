@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"

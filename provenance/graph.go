@@ -1,7 +1,7 @@
 package provenance
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -3,7 +3,7 @@ package provenance
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

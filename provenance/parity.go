@@ -1,6 +1,6 @@
 package provenance
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // nonmonotonic lists the relations that some rule negates or aggregates.
 func nonmonotonic(p *datalog.Program) []datalog.RelID {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/provenance"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
 	"molly/dedalus"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

@@ -1,6 +1,6 @@
 package provenance
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // timerReasons returns the rounds in which the body of a timer's rule holds or fails, and the pauses. They are
 // printed instead of the given derivations, which count those rounds.

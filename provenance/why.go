@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 )
 
 // why adds the derivations of a goal that holds.

@@ -3,8 +3,8 @@ package provenance
 import (
 	"slices"
 
-	"molly/circuit"
 	"molly/eval"
+	"molly/eval/circuit"
 )
 
 // whyNot adds the failed derivations of a goal that does not hold.

@@ -3,8 +3,8 @@ package sweep_test
 import (
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/sweep"
 	"molly/verify"

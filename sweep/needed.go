@@ -3,7 +3,7 @@ package sweep
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/verify"

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/sweep"

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Plan describes a whole sweep: for each variant of a program, either a path for each number of

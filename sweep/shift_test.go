@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/sweep"
 )
 

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"

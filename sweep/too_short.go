@@ -6,7 +6,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/internal/spec/clock"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Shift sweeps the facts of a relation over time: its earliest fact is placed at each of From … To.

@@ -14,7 +14,7 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 var (

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 )
 
 // Pattern selects tuples. A zero value or a missing column matches anything.

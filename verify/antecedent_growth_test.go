@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 )
 
 func TestExercisedAnalyzesTheRulesOnce(t *testing.T) {

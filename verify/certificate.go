@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 // Certificate creates a certificate for a verdict that Verify reached with the same options: the

@@ -8,7 +8,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/randprog"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 // hasCertificate makes a certificate of a verdict, writes it, reads it again and checks

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"math/big"
 
-	"molly/circuit/bdd"
+	"molly/eval/circuit/bdd"
 	"molly/failure"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sync"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/spec/obligation"
 )

@@ -4,8 +4,8 @@ import (
 	"context"
 	"math/big"
 
-	"molly/circuit"
-	"molly/circuit/bdd"
+	"molly/eval/circuit"
+	"molly/eval/circuit/bdd"
 	"molly/failure"
 )
 

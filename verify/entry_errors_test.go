@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/tier"

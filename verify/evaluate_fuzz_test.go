@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/provenance"

@@ -4,9 +4,9 @@ import (
 	"context"
 	"math"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/verify/internal/exclusion"

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"molly/circuit"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"

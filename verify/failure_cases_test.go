@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/eval"
 	"molly/failure"
 	"molly/verify"

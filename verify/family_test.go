@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 )
 
 // delivery returns a bundled protocol on n fully connected nodes.

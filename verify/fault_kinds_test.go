@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"

@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 )

@@ -3,7 +3,7 @@ package verify
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/verify/symmetry"
 )

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"math/big"
 
-	"molly/circuit"
-	"molly/circuit/bdd"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
+	"molly/eval/circuit/bdd"
 	"molly/failure"
 	"molly/hazard"
 	"molly/provenance"

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/meter"
 )

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 	"molly/provenance"

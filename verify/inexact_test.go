@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"

@@ -5,11 +5,11 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/hazard/solver"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 // lemmas translates the constants, equivalences and mutual exclusions that symbolic evaluation found

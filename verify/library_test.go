@@ -5,8 +5,8 @@ import (
 	"errors"
 	"testing"
 
-	"molly/circuit/bdd"
 	"molly/dedalus"
+	"molly/eval/circuit/bdd"
 	"molly/internal/dev/bundled"
 	"molly/internal/dev/tier"
 	"molly/protocols"

@@ -3,7 +3,7 @@ package verify
 import (
 	"context"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 func TestNearMissesAgreeWithComparingAll(t *testing.T) {

@@ -3,7 +3,7 @@ package verify
 import (
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard/solver"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // OrphanedParts warns about each part declaration for which some run sends a part without its header. It

@@ -3,9 +3,9 @@ package verify
 import (
 	"fmt"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
 )

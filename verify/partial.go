@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Partial describes the progress of an incomplete search.

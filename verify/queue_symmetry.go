@@ -3,8 +3,8 @@ package verify
 import (
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/verify/internal/renaming"
 	"molly/verify/symmetry"
 )

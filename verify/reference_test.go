@@ -9,8 +9,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard/solver"

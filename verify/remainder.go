@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // NegativeRemainders warns about each clause that computes a negative remainder in some run. It fails

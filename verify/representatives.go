@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 	"molly/verify/symmetry"

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 )
 
 // Role classifies how a rule or message affects the invariant, over all admissible executions.

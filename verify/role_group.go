@@ -1,6 +1,6 @@
 package verify
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // A MessageGroup holds a relation's messages on one link that have the same role.
 type MessageGroup struct {

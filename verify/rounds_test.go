@@ -7,9 +7,9 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"

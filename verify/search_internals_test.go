@@ -11,7 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 func parsed(t *testing.T, src string) *dedalus.Program {

@@ -3,7 +3,7 @@ package verify
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/spec/clock"
 )

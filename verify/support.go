@@ -1,9 +1,9 @@
 package verify
 
 import (
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 )
 
 // A support is the dependency graph of a symbolic evaluation. Its vertices are the fact IDs,

@@ -1,7 +1,7 @@
 package verify
 
 import (
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/hazard/solver"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/eval/satsweep"
 	"molly/failure"
 	"molly/hazard/solver"

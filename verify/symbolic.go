@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 )

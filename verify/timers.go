@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/internal/base/numeral"
 )
 

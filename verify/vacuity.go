@@ -3,7 +3,7 @@ package verify
 import (
 	"fmt"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

@@ -10,15 +10,15 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/internal/proof/trusted/certify"
 	"molly/provenance"
-	"molly/verify/certify"
 )
 
 // owes applies the definition of non-vacuity to a reference run.

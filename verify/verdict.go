@@ -5,7 +5,7 @@ import (
 	"math/big"
 	"time"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/hazard"
 )

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 )
 
 // The warnings of a complete search are exact, so every strategy reports the same ones: a message is

@@ -7,7 +7,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"sync"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
 )

@@ -32,6 +32,6 @@ jobs:
           cache-dependency-path: |
             go.sum
             cluster/go.sum
-            tools.sum
+            .ci/tools.sum
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run tools ${{ matrix.steps }}

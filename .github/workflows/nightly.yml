@@ -44,7 +44,7 @@ jobs:
           cache-dependency-path: |
             go.sum
             cluster/go.sum
-            tools.sum
+            .ci/tools.sum
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/tools
       - run: |

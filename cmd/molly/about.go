@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/nearest"
 	"molly/internal/front/cli"
 	"molly/internal/front/usage"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 )
 
 // release is set by the linker for a release: -ldflags "-X main.release=1.2.0". Other builds report

@@ -16,8 +16,8 @@ import (
 	"molly/internal/dev/tier"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
+	pages "molly/internal/output/report"
 	"molly/verify"
-	pages "molly/viz/report"
 )
 
 // An abandoned command removes its unfinished directory and still prints its settled result.

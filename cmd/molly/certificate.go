@@ -6,11 +6,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
 	"molly/internal/front/terminal"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 )
 

@@ -9,11 +9,11 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/numeral"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 )
 
 // notVerified follows "ok", which a newcomer would otherwise take for a verdict.

@@ -14,10 +14,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/datalog"
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
+	"molly/dedalus/datalog"
 	"molly/internal/base/atomicfile"
 	"molly/internal/decide"
 	"molly/internal/front/cli"
@@ -26,8 +24,10 @@ import (
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/legacy"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
-	"molly/verify/certify"
 	"molly/verify/prove"
 )
 

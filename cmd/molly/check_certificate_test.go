@@ -14,8 +14,8 @@ import (
 	"molly/failure"
 	"molly/internal/dev/bench/programs"
 	"molly/internal/dev/tier"
+	"molly/internal/proof/trusted/certify"
 	"molly/protocols"
-	"molly/verify/certify"
 )
 
 // unending returns the arguments of a slow certificate check for each phase of the checker. The

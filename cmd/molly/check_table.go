@@ -8,15 +8,15 @@ import (
 	"slices"
 
 	"molly"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/decide"
+	"molly/internal/decide/claim"
 	"molly/internal/front/cli"
 	"molly/internal/front/grid"
 	"molly/internal/front/terminal"
 	"molly/internal/legacy"
-	"molly/internal/spec/claim"
-	"molly/verify/certify"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify/prove"
 )
 

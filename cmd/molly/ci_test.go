@@ -13,10 +13,10 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"molly/explore/replay"
-	"molly/export/text"
 	"molly/internal/dev/sarifschema"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/output/text"
 )
 
 // workflow is a GitHub Actions workflow.

@@ -8,11 +8,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/circuit/bdd"
-	"molly/export/text"
-	"molly/export/wire"
+	"molly/eval/circuit/bdd"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 	"molly/viz/view"
 )

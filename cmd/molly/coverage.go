@@ -7,14 +7,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
+	"molly/internal/output/sample"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 	"molly/verify/coverage"
-	"molly/viz/sample"
 )
 
 type coverageFlags struct {

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"unicode"
 
-	"molly/export/wire"
+	"molly/internal/output/wire"
 )
 
 var example = regexp.MustCompile("(?s)```\n\\$ molly ([^\n]*)\n(.*?)```")

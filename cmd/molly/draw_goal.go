@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/conclusion"
+	"molly/internal/decide/conclusion"
 	"molly/internal/front/verification"
 	"molly/provenance"
 )

@@ -11,7 +11,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/shell"
-	"molly/internal/explain/conclusion"
+	"molly/internal/decide/conclusion"
 	"molly/internal/explain/routes"
 )
 

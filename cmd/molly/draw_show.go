@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/nearest"
 	"molly/internal/front/flagvalue"
 	"molly/viz/scene"

@@ -14,8 +14,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"

@@ -6,7 +6,7 @@ import (
 
 	"molly"
 	"molly/internal/decide"
-	"molly/internal/explain/conclusion"
+	"molly/internal/decide/conclusion"
 	"molly/internal/front/verification"
 )
 

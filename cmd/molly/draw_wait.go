@@ -9,12 +9,12 @@ import (
 	"slices"
 
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
-	"molly/internal/explain/conclusion"
+	"molly/internal/decide/conclusion"
 	"molly/provenance"
 	"molly/verify"
 )

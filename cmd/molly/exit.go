@@ -4,11 +4,11 @@ import (
 	"errors"
 
 	"molly/eval"
-	"molly/export/text"
 	"molly/internal/front/cli"
+	"molly/internal/output/text"
+	"molly/internal/proof/trusted/certify"
 	"molly/sweep"
 	"molly/verify"
-	"molly/verify/certify"
 	"molly/verify/prove"
 )
 

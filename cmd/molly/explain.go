@@ -9,12 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/failure"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/verification"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/provenance"
 )
 

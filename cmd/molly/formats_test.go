@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/export/wire"
 	"molly/internal/dev/tier"
+	"molly/internal/output/wire"
 )
 
 // Each case has a search that goes on after the proof, and that watch would cut short.

@@ -18,7 +18,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/dev/laws"
 	"molly/internal/dev/tier"
-	page "molly/playground/engine"
+	page "molly/internal/front/playground/engine"
 	"molly/verify"
 )
 

@@ -7,9 +7,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/front/flagvalue"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/provenance"
 	"molly/verify"
 )

@@ -7,14 +7,14 @@ import (
 	"time"
 
 	"molly"
-	"molly/datalog"
 	"molly/dedalus"
-	"molly/export/text"
+	"molly/dedalus/datalog"
 	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/internal/front/proving"
 	"molly/internal/front/verification"
+	"molly/internal/output/text"
 	"molly/verify"
 	"molly/verify/prove"
 )

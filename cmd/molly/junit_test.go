@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/export/junit"
 	"molly/internal/base/memlimit"
 	"molly/internal/front/process"
+	"molly/internal/output/junit"
 )
 
 // The JUnit report is valid XML with correct case counts, even with special characters in file names.

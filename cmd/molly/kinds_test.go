@@ -89,7 +89,7 @@ func runVerdictCommands(t *testing.T, bounds string, bug int, property string) {
 // A new kind of invariant fails this test until it has an example, which every command must then handle.
 func TestEveryKindHasAnExample(t *testing.T) {
 	for file, declaration := range map[string]string{
-		"../../datalog/property.go":           `PropertyKind = "(\w+)"`,
+		"../../dedalus/datalog/property.go":   `PropertyKind = "(\w+)"`,
 		"../../internal/spec/implies/kind.go": `Kind\{Name: "(\w+)"`,
 	} {
 		source, err := os.ReadFile(file)

@@ -7,10 +7,10 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 )
 
 func (t *tool) lintCommand() *cobra.Command {

@@ -3,8 +3,8 @@ package main
 import (
 	"errors"
 
-	"molly/export/text"
-	"molly/export/wire"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 )
 

@@ -4,8 +4,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/internal/front/cli"
+	"molly/internal/front/lsp"
 	"molly/internal/front/process"
-	"molly/lsp"
 )
 
 func (t *tool) lspCommand() *cobra.Command {

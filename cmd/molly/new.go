@@ -3,9 +3,9 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"molly/export/text"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/skeleton"
+	"molly/internal/output/text"
 )
 
 const createdFromTemplate = `Created %[1]s from the bundled starter/%[2]s.

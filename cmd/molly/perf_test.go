@@ -48,7 +48,7 @@ func TestPerfDedalus(t *testing.T) {
 
 func TestPerfPython(t *testing.T) {
 	tier.Slow(t, "starts many processes")
-	const file = "node/process/samples/retry.py"
+	const file = "examples/nodes/retry.py"
 	_, rest, _ := strings.Cut(readPage(t, "docs/searching.md"), "```python\n")
 	if excerpt, _, ok := strings.Cut(rest, "```"); !ok || !strings.Contains(readPage(t, file), excerpt) {
 		t.Errorf("docs/searching.md does not quote %s", file)

@@ -7,10 +7,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/export/text"
 	"molly/internal/front/flagvalue"
+	"molly/internal/front/playground"
 	"molly/internal/front/process"
-	"molly/playground"
+	"molly/internal/output/text"
 )
 
 type playgroundFlags struct {

@@ -12,14 +12,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/export/text"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/legacy"
+	"molly/internal/output/text"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
-	"molly/verify/certify"
 )
 
 // proofFlag holds --proof, a certificate that replaces the search of draw, report or tolerance.

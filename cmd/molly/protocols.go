@@ -7,10 +7,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/protocols"
 )
 

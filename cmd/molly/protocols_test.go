@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"molly/dedalus"
-	"molly/export/text"
 	"molly/internal/dev/bundled"
 	"molly/internal/dev/tier"
+	"molly/internal/output/text"
 	"molly/protocols"
 	"molly/verify/expect"
 )
@@ -81,7 +81,7 @@ func TestExpectedFaultsReplay(t *testing.T) {
 }
 
 // The command line produces a valid certificate for each certified expectation. Long runs and
-// programs with choices are skipped; see also TestLibrary in verify/certify.
+// programs with choices are skipped; see also TestLibrary in internal/proof/trusted/certify.
 func TestExpectedCertificates(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	if testing.Short() {

@@ -9,17 +9,17 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
+	"molly/internal/decide/claim"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/grid"
 	"molly/internal/front/proving"
-	"molly/internal/front/render/searches"
 	"molly/internal/front/terminal"
-	"molly/internal/spec/claim"
+	"molly/internal/output/searches"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 	"molly/verify/prove"
 )

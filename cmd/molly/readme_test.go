@@ -127,7 +127,7 @@ func preparePython(t *testing.T, dir string) {
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("python3 is not installed")
 	}
-	if err := os.CopyFS(dir, os.DirFS("../../node/process/samples")); err != nil {
+	if err := os.CopyFS(dir, os.DirFS("../../examples/nodes")); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -394,14 +394,14 @@ func testCommand(t *testing.T, command string) {
 func TestNamedTests(t *testing.T) {
 	var sources strings.Builder
 	for _, room := range []string{
-		"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry",
-		"verify", "verify/prove", "verify/prove/internal/interleave",
-		"verify/prove/internal/translate", "verify/prove/internal/validate",
+		"eval/circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry",
+		"verify", "verify/prove", "internal/proof/search/interleave",
+		"internal/proof/trusted/translate", "internal/proof/validate",
 		"provenance", "internal/explain/story", "internal/spec/obligation",
 		"eval/internal/mutex", "internal/dev/sugar",
-		"internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl",
-		"internal/tolerance", "internal/explain/linear", "internal/explain/support",
-		"internal/decide", "internal/guided", "internal/machine", "history", "cmd/molly",
+		"internal/dev/laws", "explore", "node/session", "dedalus", "eval/circuit", "internal/base/cdcl",
+		"internal/decide/tolerance", "internal/explain/linear", "internal/explain/support",
+		"internal/decide", "internal/runs/guided", "internal/runs/machine", "history", "cmd/molly",
 	} {
 		files, err := filepath.Glob(filepath.Join("../..", room, "*_test.go"))
 		if err != nil {

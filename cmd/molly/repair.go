@@ -12,12 +12,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/numeral"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/terminal"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 	"molly/verify/repair"
 )

@@ -10,8 +10,6 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/prototype"
-	"molly/export/text"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
@@ -20,10 +18,12 @@ import (
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
+	"molly/internal/output/prototype"
+	pages "molly/internal/output/report"
+	"molly/internal/output/sample"
+	"molly/internal/output/text"
 	"molly/verify"
 	"molly/verify/coverage"
-	pages "molly/viz/report"
-	"molly/viz/sample"
 )
 
 type reportFlags struct {

@@ -12,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/export/text"
 	"molly/internal/base/numeral"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
@@ -21,6 +20,7 @@ import (
 	"molly/internal/front/repro/macepc"
 	"molly/internal/front/repro/sts"
 	"molly/internal/front/terminal"
+	"molly/internal/output/text"
 	"molly/protocols"
 )
 

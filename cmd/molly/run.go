@@ -9,11 +9,11 @@ import (
 
 	"molly/dedalus"
 	"molly/eval"
-	"molly/export/text"
 	"molly/failure"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
+	"molly/internal/output/text"
 	"molly/verify"
 )
 

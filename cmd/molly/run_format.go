@@ -5,11 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/export/itf"
-	"molly/export/shiviz"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/front/flagvalue"
+	"molly/internal/output/itf"
+	"molly/internal/output/shiviz"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 )
 
 // runFormat is an output format of run.

@@ -9,10 +9,10 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/internal/front/verification"
+	"molly/internal/output/text"
 	"molly/verify"
 )
 

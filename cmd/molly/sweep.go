@@ -12,12 +12,12 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/failure"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/sweep"
 	"molly/verify"
 )

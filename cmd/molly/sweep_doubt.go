@@ -3,8 +3,8 @@ package main
 import (
 	"context"
 
-	"molly/export/text"
-	"molly/internal/doubt"
+	"molly/internal/decide/doubt"
+	"molly/internal/output/text"
 	"molly/sweep"
 	"molly/verify"
 )

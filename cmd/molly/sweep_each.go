@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/front/cli"
 	"molly/internal/front/terminal"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/sweep"
 )
 

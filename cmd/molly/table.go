@@ -12,16 +12,16 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/grid"
 	"molly/internal/front/process"
-	"molly/internal/front/render/searches"
 	"molly/internal/front/terminal"
+	"molly/internal/output/searches"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify/prove"
 )
 

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/intlist"
 	"molly/internal/front/cli"
 	"molly/internal/front/grid"

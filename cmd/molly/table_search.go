@@ -7,12 +7,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/decide"
 	"molly/internal/front/grid"
 	"molly/internal/front/proving"
-	"molly/internal/front/render/summary"
+	"molly/internal/output/summary"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 	"molly/verify/prove"
 )

@@ -18,12 +18,7 @@ import (
 
 	"molly"
 	"molly/explore/replay"
-	"molly/export/junit"
-	"molly/export/junit/traces"
-	"molly/export/junit/verdicts"
 	"molly/export/sarif"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
@@ -32,6 +27,11 @@ import (
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/shardfile"
+	"molly/internal/output/junit"
+	"molly/internal/output/junit/traces"
+	"molly/internal/output/junit/verdicts"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify/expect"
 )
 

@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/explore/replay"
-	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
 	"molly/internal/legacy"
+	"molly/internal/output/wire"
 	"molly/verify/expect"
 )
 

@@ -8,10 +8,10 @@ import (
 	"slices"
 
 	"molly/dedalus"
-	"molly/export/junit"
-	"molly/export/text"
 	"molly/internal/base/numeral"
 	"molly/internal/front/cli"
+	"molly/internal/output/junit"
+	"molly/internal/output/text"
 	"molly/verify/expect"
 )
 

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"molly/export/junit"
-	"molly/export/text"
 	"molly/internal/base/numeral"
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/shardfile"
+	"molly/internal/output/junit"
+	"molly/internal/output/text"
 )
 
 // testShard is the result of a shard of test.

@@ -6,10 +6,10 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/explore/replay"
-	"molly/export/text"
 	"molly/internal/front/command"
+	"molly/internal/output/text"
 	"molly/verify/expect"
 )
 

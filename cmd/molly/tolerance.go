@@ -14,16 +14,16 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/nearest"
 	"molly/internal/decide"
+	"molly/internal/decide/tolerance"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
-	"molly/internal/tolerance"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 )
 

@@ -13,16 +13,16 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"molly/export/text"
 	"molly/internal/base/worktrace"
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/flagvalue"
+	"molly/internal/front/livecmd"
 	"molly/internal/front/process"
-	"molly/internal/front/render/sariflog"
 	"molly/internal/front/target"
 	"molly/internal/front/terminal"
-	"molly/internal/live/livecmd"
+	"molly/internal/output/sariflog"
+	"molly/internal/output/text"
 	"molly/protocols"
 )
 

@@ -14,12 +14,12 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
-	"molly/internal/front/render/searches"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
 	"molly/internal/front/watch"
+	"molly/internal/output/sample"
+	"molly/internal/output/searches"
 	"molly/verify"
-	"molly/viz/sample"
 )
 
 const strictUsage = "treat a counterexample just beyond the problem, or an unfinished check for a doubt, as inconclusive"

@@ -5,13 +5,13 @@ import (
 
 	"molly/dedalus"
 	"molly/export/sarif"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/worktrace"
 	"molly/internal/front/cli"
-	"molly/internal/front/render/searches"
-	"molly/internal/front/render/summary"
 	"molly/internal/front/verification"
+	"molly/internal/output/searches"
+	"molly/internal/output/summary"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/verify"
 )
 

@@ -10,11 +10,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/export/text"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
 	"molly/internal/front/watch"
+	"molly/internal/output/text"
 	"molly/verify"
 	"molly/verify/expect"
 )

@@ -3,7 +3,7 @@ package rewrite
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Observes reports whether r is an observer rule: no @next or @async rule depends on its head. Such

@@ -1,8 +1,8 @@
 package rewrite
 
 import (
-	"molly/datalog"
-	"molly/datalog/flat"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/flat"
 )
 
 // Program is a Dedalus program rewritten to plain Datalog, with the mapping back to the source.

@@ -3,7 +3,7 @@ package rewrite
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // clockName is reserved in Dedalus, so it cannot clash with a source relation.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // header explains the text; %s is the name of the relation of all times.

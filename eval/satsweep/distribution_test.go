@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/dev/corpus"
 	"molly/internal/dev/randprog"

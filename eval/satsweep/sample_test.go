@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

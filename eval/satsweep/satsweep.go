@@ -17,7 +17,7 @@ import (
 	"context"
 	"errors"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

@@ -9,7 +9,7 @@ import (
 	"io"
 
 	"molly/dedalus"
-	"molly/internal/front/render/sariflog"
+	"molly/internal/output/sariflog"
 )
 
 // The result and the inputs of [New].

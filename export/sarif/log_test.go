@@ -10,12 +10,12 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/export/sarif"
 	"molly/failure"
 	"molly/internal/dev/sarifschema"
-	"molly/internal/front/render/sariflog"
+	"molly/internal/output/sariflog"
 	"molly/verify"
 )
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/front/render/sariflog"
+	"molly/dedalus/datalog"
+	"molly/internal/output/sariflog"
 	"molly/verify"
 	"molly/verify/expect"
 )

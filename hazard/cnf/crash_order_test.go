@@ -3,7 +3,7 @@ package cnf
 import (
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randcircuit"

@@ -10,7 +10,7 @@ import (
 
 	"molly/hazard/solver"
 	"molly/internal/dev/volume"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 // threeSAT returns a random formula at the satisfiability threshold.

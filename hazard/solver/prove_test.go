@@ -9,7 +9,7 @@ import (
 
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 // Each model satisfies the clauses. Each proof is valid, and its clauses are unsatisfiable.

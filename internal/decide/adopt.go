@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/internal/spec/obligation"
 	"molly/internal/spec/obstacle"
 	"molly/verify"

@@ -6,7 +6,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 )
 
 // audit checks certified bounds against long runs, which do not depend on the bounds that the search chose. A run

@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/guided"
-	"molly/internal/random"
+	"molly/internal/runs/guided"
+	"molly/internal/runs/random"
 	"molly/verify"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"molly/internal/base/meter"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/internal/spec/obstacle"
 	"molly/verify/prove"
 )

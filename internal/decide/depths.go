@@ -1,8 +1,8 @@
 package decide
 
 import (
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/spec/clock"
 	"molly/internal/spec/implies"

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"

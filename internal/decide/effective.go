@@ -3,7 +3,7 @@ package decide
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -3,9 +3,9 @@ package decide
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 )
 
 // DecideWithin lets a test end the effort at any point.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/verify"
 	"molly/verify/prove"
 )

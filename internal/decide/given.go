@@ -5,7 +5,7 @@ import (
 	"errors"
 	"sync/atomic"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/memlimit"
 	"molly/internal/base/worktrace"
 	"molly/verify"

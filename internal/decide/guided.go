@@ -5,7 +5,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/guided"
+	"molly/internal/runs/guided"
 	"molly/verify"
 )
 

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/within"
 	"molly/internal/spec/admissible"

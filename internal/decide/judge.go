@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/spec/obligation"

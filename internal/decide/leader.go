@@ -3,7 +3,7 @@ package decide
 import (
 	"slices"
 
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 )
 
 // This file chooses which search for a proof leads, from the prospects that their provers report. The whole proof

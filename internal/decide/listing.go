@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/verify"
 )
 

@@ -15,7 +15,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/dev/openspecs"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -83,7 +83,7 @@ func BenchmarkPortfolio(b *testing.B) {
 	}
 	dirs := filepath.SplitList(os.Getenv("MOLLY_SPECS"))
 	if len(dirs) == 0 {
-		measure(openspecs.Read(b, "../..", "protocols", "internal/dev", "internal/guided"))
+		measure(openspecs.Read(b, "../..", "protocols", "internal/dev", "internal/runs/guided"))
 	}
 	for _, dir := range dirs {
 		measure(openspecs.Read(b, dir, "."))

@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/internal/spec/obstacle"
 	"molly/verify/prove"
 )

@@ -12,7 +12,7 @@ import (
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
 	"molly/internal/dev/tier"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/verify/prove"
 )
 

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/verify"
 )
 

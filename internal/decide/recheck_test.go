@@ -11,7 +11,7 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/verify"
 	"molly/verify/prove"
 )

@@ -3,9 +3,9 @@ package decide
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	progress "molly/internal/induction/limit"
+	progress "molly/internal/proof/trusted/limit"
 	"molly/internal/spec/counter"
 	"molly/verify"
 	"molly/verify/prove"

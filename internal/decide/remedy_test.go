@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/decide"

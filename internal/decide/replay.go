@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/spec/admissible"
 	"molly/verify"

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/worktrace"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/obstacle"
 	"molly/verify/prove"

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/guided"
+	"molly/internal/runs/guided"
 	"molly/verify"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/verify"
 )
 

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/roles"
 	"molly/verify/prove"

@@ -7,7 +7,7 @@ import (
 
 	"molly/dedalus"
 	"molly/internal/base/meter"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/internal/spec/counter"
 	"molly/internal/spec/obstacle"
 	"molly/internal/spec/roles"

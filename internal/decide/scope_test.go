@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
+	"molly/internal/decide/claim"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )

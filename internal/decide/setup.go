@@ -1,7 +1,7 @@
 package decide
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/spec/roles"
 	"molly/verify"

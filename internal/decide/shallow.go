@@ -6,9 +6,9 @@ import (
 	"math"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/hazard"
 	"molly/hazard/solver"
 	"molly/internal/spec/clause"

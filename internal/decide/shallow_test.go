@@ -6,7 +6,7 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/internal/decide"
-	"molly/internal/front/render/summary"
+	"molly/internal/output/summary"
 )
 
 // A rule that the search for safety reaches must not be reported as out of reach of every search.

@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/verify"
 )
 

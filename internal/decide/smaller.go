@@ -6,7 +6,7 @@ import (
 
 	"molly/dedalus"
 	"molly/internal/base/meter"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/verify"
 	"molly/verify/prove"
 )

@@ -9,11 +9,11 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/portfolio"
-	"molly/internal/spec/claim"
+	"molly/internal/decide/claim"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/certify"
 	"molly/internal/spec/implies"
 	"molly/verify"
-	"molly/verify/certify"
 	"molly/verify/prove"
 )
 

@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
-	"molly/internal/spec/claim"
+	"molly/dedalus/datalog"
+	"molly/internal/decide/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )

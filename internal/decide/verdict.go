@@ -8,7 +8,7 @@ import (
 	"math/big"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"

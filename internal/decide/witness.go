@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/verify"
 	"molly/verify/prove"
 )

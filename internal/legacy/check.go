@@ -8,7 +8,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 // File has the fields of a certificate that select its meanings.

@@ -9,7 +9,7 @@ import (
 	"molly"
 	"molly/failure"
 	"molly/internal/legacy"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify/prove"
 )
 

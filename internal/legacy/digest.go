@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"molly/dedalus"
-	"molly/verify/certify"
+	"molly/internal/proof/trusted/certify"
 )
 
 // Releases 0.1.0 and 0.2.0 named a program by a digest: the SHA-256 of the SHA-256 hashes of its files,

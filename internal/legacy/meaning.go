@@ -8,8 +8,8 @@ package legacy
 import (
 	"context"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -64,7 +64,7 @@ func TestVerifierIsNotLinked(t *testing.T) {
 	if err != nil || !slices.Contains(deps, "molly/internal/front/command") {
 		t.Fatalf("go list: %v: %s", err, out)
 	}
-	for _, name := range []string{"verify", "eval", "hazard", "hazard/solver", "circuit", "provenance"} {
+	for _, name := range []string{"verify", "eval", "hazard", "hazard/solver", "eval/circuit", "provenance"} {
 		if slices.Contains(deps, "molly/"+name) {
 			t.Errorf("node/host depends on %s", name)
 		}

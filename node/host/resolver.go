@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/front/command"
 )
 

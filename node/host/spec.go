@@ -3,7 +3,7 @@ package host
 import (
 	"context"
 
-	"molly/internal/conform"
+	"molly/internal/code/conform"
 	"molly/node"
 )
 

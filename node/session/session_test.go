@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/code/dedalus"
 	"molly/node"
-	"molly/node/dedalus"
 	"molly/node/predicate"
 	"molly/node/sample/pingpong"
 	"molly/node/session"

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/code/dedalus"
 	"molly/node"
-	"molly/node/dedalus"
 	"molly/node/sample/pingpong"
 )
 

@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/verify"
 	"molly/verify/internal/mutate"
 )

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"

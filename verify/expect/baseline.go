@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 )
 
 // Baseline is a saved set of results to compare later runs with.

@@ -12,8 +12,8 @@ import (
 	"unicode"
 
 	"molly/internal/base/atomicfile"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
-	"molly/verify/certify"
 )
 
 // Certificate identifies a saved certificate. The zero value means none.

@@ -5,12 +5,12 @@ import (
 	"context"
 	"fmt"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/decide"
-	"molly/internal/doubt"
+	"molly/internal/decide/doubt"
 	"molly/verify"
 )
 

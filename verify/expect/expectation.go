@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/verify/prove"
 )

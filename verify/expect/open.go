@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/decide"
 	"molly/internal/spec/offered"
 	"molly/verify"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/shard"
 	"molly/verify/expect"
 )

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"molly/dedalus"
-	"molly/internal/spec/idle"
+	"molly/internal/decide/idle"
 	"molly/internal/spec/roles"
 	"molly/verify/prove"
 )

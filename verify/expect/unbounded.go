@@ -9,11 +9,11 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
-	"molly/internal/doubt"
+	"molly/internal/decide/doubt"
 	"molly/verify/prove"
 )
 

@@ -3,10 +3,10 @@ package prove
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/verify/prove/internal/ic3"
-	"molly/verify/prove/internal/translate"
+	"molly/internal/proof/search/ic3"
+	"molly/internal/proof/trusted/translate"
 )
 
 // absoluteFaults returns the faults and inputs of a trace. The circuit names an option, such as a

@@ -1,10 +1,10 @@
 package prove
 
 import (
-	"molly/datalog"
-	"molly/internal/induction/lemmas"
-	"molly/internal/induction/sentset"
-	"molly/verify/prove/internal/proofcheck"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/search/lemmas"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/sentset"
 )
 
 func (x *induction) export(found *lemmas.Invariant) *Invariant {

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"time"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/verify"

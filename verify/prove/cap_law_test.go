@@ -9,14 +9,14 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
-	"molly/internal/random"
+	"molly/internal/proof/portfolio"
+	"molly/internal/runs/random"
 	"molly/verify"
 )
 

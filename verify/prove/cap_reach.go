@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/verify/prove/internal/translate"
+	"molly/internal/proof/trusted/translate"
 )
 
 // reachWork limits the failure-free run of FailureFreeRounds.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/spec/obstacle"
 )
 

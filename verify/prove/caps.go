@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/obstacle"
-	"molly/verify/prove/internal/translate"
 )
 
 // Caps holds the largest counter value that each named relation may store or send. It implements

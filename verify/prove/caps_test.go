@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"molly/internal/base/meter"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 )
 
 const (

@@ -3,15 +3,15 @@ package prove
 import (
 	"context"
 
-	"molly/circuit"
 	"molly/dedalus"
+	"molly/eval/circuit"
 	"molly/internal/base/meter"
 	"molly/internal/legacy"
+	"molly/internal/proof/search/explicit"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/sequential"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/obstacle"
-	"molly/verify/prove/internal/explicit"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/sequential"
-	"molly/verify/prove/internal/translate"
 )
 
 // This file connects a [Certificate] to package proofcheck.

@@ -5,12 +5,12 @@ import (
 	"errors"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/internal/base/meter"
-	"molly/internal/portfolio"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/sequential"
-	"molly/verify/prove/internal/validate"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/sequential"
+	"molly/internal/proof/validate"
 )
 
 const queuedDelivery = `queue m;  persistent got;  m("b")@async :- boot("a");  got(N)@next :- m(N);

@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
+	"molly/internal/proof/search/interleave"
 	"molly/internal/spec/clock"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/interleave"
 )
 
 // The check of a certificate decides neither vacuity nor claims. This file finds concrete runs that do. It

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/proof/trusted/certify"
+	"molly/internal/proof/trusted/proofcheck"
 	"molly/verify"
-	"molly/verify/certify"
-	"molly/verify/prove/internal/proofcheck"
 )
 
 // certified returns a program and a function that parses a new copy of its certificate.

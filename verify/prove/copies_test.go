@@ -8,7 +8,7 @@ import (
 	"molly/internal/dev/pairs"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 )
 
 // polledCounter counts one message, while the copies of another grow without bound.

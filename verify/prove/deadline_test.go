@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	"molly/internal/dev/volume"
+	"molly/internal/proof/search/ic3"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/ic3"
-	"molly/verify/prove/internal/translate"
 )
 
 // timeUse is a way to derive hit(N) from the times in d and e.

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/verify/prove/internal/ic3"
+	"molly/internal/proof/search/ic3"
 )
 
 // The circuit holds and releases the messages of a reliable network one round at a time.

@@ -1,6 +1,6 @@
 package prove
 
-import "molly/internal/portfolio"
+import "molly/internal/proof/portfolio"
 
 // OnlyCircuit returns the options without the search of interleaved steps.
 func (o Options) OnlyCircuit() Options {

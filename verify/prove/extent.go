@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
-	"molly/internal/spec/extent"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/trusted/extent"
 )
 
 // This file describes what a proof, or its certificate, covers.

@@ -8,8 +8,8 @@ import (
 
 	"molly/dedalus"
 	"molly/internal/legacy"
-	"molly/internal/portfolio"
-	"molly/verify/certify"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/certify"
 )
 
 // Each certificate below is written for its own program, so that only its claim can be wrong. As a control,

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/internal/spec/obligation"
 	"molly/internal/spec/obstacle"
 	"molly/verify"

@@ -3,8 +3,8 @@ package prove
 import (
 	"context"
 
-	"molly/circuit"
-	"molly/verify/prove/internal/translate"
+	"molly/eval/circuit"
+	"molly/internal/proof/trusted/translate"
 )
 
 // If all inputs are constants, a round builds no gates. So a model can follow single runs cheaply.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/verify/prove/internal/proofcheck"
+	"molly/internal/proof/trusted/proofcheck"
 )
 
 // Release 0.13.0 proved each spec in testdata/flawed, and wrote the certificate beside it. The translations must

@@ -3,7 +3,7 @@ package prove
 import (
 	"testing"
 
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 )
 
 // Each forgery keeps the evidence of a true proof, and claims something that this kind of evidence

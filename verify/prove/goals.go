@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/verify"
 )
 

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"molly/internal/base/meter"
-	"molly/internal/induction/sentset"
-	"molly/verify/prove/internal/translate"
+	"molly/internal/proof/trusted/sentset"
+	"molly/internal/proof/trusted/translate"
 )
 
 // Each new value of a counter needs a new circuit, and IC3 may never find the long run that reaches it: not in 80 units

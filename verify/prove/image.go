@@ -1,11 +1,11 @@
 package prove
 
 import (
-	"molly/circuit"
-	"molly/datalog"
-	"molly/internal/induction/sentset"
-	"molly/verify/prove/internal/translate"
-	"molly/verify/prove/internal/validate"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
+	"molly/internal/proof/trusted/sentset"
+	"molly/internal/proof/trusted/translate"
+	"molly/internal/proof/validate"
 )
 
 // This file states how the runs of a spec map into each kind of system, for the validation of a proof.

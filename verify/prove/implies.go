@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/verify"

@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/induction/sample"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/search/sample"
+	"molly/internal/proof/trusted/sentset"
 )
 
 const (

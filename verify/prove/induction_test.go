@@ -13,9 +13,9 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/proofcheck"
 	"molly/verify"
-	"molly/verify/prove/internal/proofcheck"
 )
 
 const election = `// molly: crashes=1 restarts=1

@@ -6,12 +6,12 @@ import (
 	"errors"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/search/interleave"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/serial"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/interleave"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/serial"
 )
 
 // interleaving decides the never invariants and the claims by a search of interleaved steps. That search

@@ -8,9 +8,9 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/serial"
 	"molly/verify"
-	"molly/verify/prove/internal/serial"
 )
 
 const (

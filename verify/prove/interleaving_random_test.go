@@ -9,19 +9,19 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/serial"
+	"molly/internal/proof/trusted/serialcheck"
 	"molly/verify"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/serial"
-	"molly/verify/prove/internal/serialcheck"
 )
 
 var (

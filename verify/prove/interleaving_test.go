@@ -13,10 +13,10 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/certify"
+	"molly/internal/proof/trusted/serial"
 	"molly/verify"
-	"molly/verify/certify"
-	"molly/verify/prove/internal/serial"
 )
 
 const anySpeed = "// molly: crashes=0 nodes=a,b async=reliable pauses=any\n"

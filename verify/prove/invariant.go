@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"molly/verify/prove/internal/ic3"
-	"molly/verify/prove/internal/proofcheck"
+	"molly/internal/proof/search/ic3"
+	"molly/internal/proof/trusted/proofcheck"
 )
 
 func (s *system) export(cubes []ic3.Cube) *Invariant {

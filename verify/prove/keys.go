@@ -3,11 +3,11 @@ package prove
 import (
 	"context"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/internal/base/meter"
-	"molly/verify/prove/internal/translate"
+	"molly/internal/proof/trusted/translate"
 )
 
 // A pass warns if a key can hold two values. A search of its own for that can take longer than the

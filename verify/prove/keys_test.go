@@ -3,7 +3,7 @@ package prove
 import (
 	"testing"
 
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 )
 
 func TestUniqueKeys(t *testing.T) {

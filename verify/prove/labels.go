@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/translate"
 	"molly/provenance"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/translate"
 )
 
 // Certificates identify variables by their names, which can mention helper relations. A printed

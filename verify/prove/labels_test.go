@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/dev/volume"
-	"molly/verify/prove/internal/translate"
+	"molly/internal/proof/trusted/translate"
 )
 
 // twoKeys is a correct store. Each client writes one key and then reads the other.

@@ -5,11 +5,11 @@ import (
 	"math"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/clock"
 	"molly/verify"
-	"molly/verify/prove/internal/translate"
 )
 
 // The limits of the failure-free run of leastCap.

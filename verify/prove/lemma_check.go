@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 
-	"molly/circuit"
-	"molly/internal/induction/check"
-	"molly/internal/induction/lemmas"
-	"molly/internal/induction/sample"
-	"molly/internal/induction/sentset"
-	"molly/internal/portfolio"
+	"molly/eval/circuit"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/search/lemmas"
+	"molly/internal/proof/search/sample"
+	"molly/internal/proof/trusted/check"
+	"molly/internal/proof/trusted/sentset"
 	"molly/verify"
 )
 

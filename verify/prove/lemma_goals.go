@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
-	"molly/internal/induction/sentset"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
+	"molly/internal/proof/trusted/sentset"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 )

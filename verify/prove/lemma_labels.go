@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
-	"molly/internal/induction/lemmas"
-	"molly/internal/induction/sentset"
-	"molly/verify/prove/internal/translate"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/search/lemmas"
+	"molly/internal/proof/trusted/sentset"
+	"molly/internal/proof/trusted/translate"
 )
 
 // lemmaPattern is a form with the text of its columns, such as "a", _ and >=2.

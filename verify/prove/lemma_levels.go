@@ -5,14 +5,14 @@ import (
 	"errors"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/induction/limit"
-	"molly/internal/induction/sample"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/search/sample"
+	"molly/internal/proof/trusted/limit"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/sentset"
 	"molly/internal/spec/obstacle"
 	"molly/internal/spec/shortcut"
-	"molly/verify/prove/internal/proofcheck"
 )
 
 // This file selects the abstract systems. The search begins with the coarsest one, whose proof needs the fewest

@@ -9,7 +9,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/internal/spec/obstacle"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"molly/internal/base/meter"
-	"molly/internal/induction/sentset"
-	"molly/internal/portfolio"
-	"molly/verify/prove/internal/interleave"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/search/interleave"
+	"molly/internal/proof/trusted/sentset"
 )
 
 // A search for lemmas begins to guess once its samples have closed the universe, and it then usually succeeds.

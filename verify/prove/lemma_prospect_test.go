@@ -3,8 +3,8 @@ package prove
 import (
 	"testing"
 
-	"molly/internal/induction/sentset"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/sentset"
 )
 
 func TestTheProspectOfLemmas(t *testing.T) {

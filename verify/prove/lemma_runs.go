@@ -5,13 +5,13 @@ import (
 	"errors"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/guided"
-	"molly/internal/induction/lead"
-	"molly/internal/induction/sample"
+	"molly/internal/proof/search/lead"
+	"molly/internal/proof/search/sample"
+	"molly/internal/runs/guided"
 	"molly/internal/spec/clock"
 	"molly/verify"
 )

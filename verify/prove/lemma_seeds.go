@@ -3,7 +3,7 @@ package prove
 import (
 	"slices"
 
-	"molly/internal/induction/lemmas"
+	"molly/internal/proof/search/lemmas"
 )
 
 // seeds returns the lemmas of [Options.Smaller] and of the proofs that it was seeded with, if those apply.

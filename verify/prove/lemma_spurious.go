@@ -7,9 +7,9 @@ import (
 
 	"molly/eval"
 	"molly/internal/base/meter"
-	"molly/internal/induction/lead"
-	"molly/internal/induction/lemmas"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/search/lead"
+	"molly/internal/proof/search/lemmas"
+	"molly/internal/proof/trusted/sentset"
 	"molly/internal/spec/obstacle"
 )
 

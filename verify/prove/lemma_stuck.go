@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/induction/lemmas"
-	"molly/internal/induction/limit"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/search/lemmas"
+	"molly/internal/proof/trusted/limit"
+	"molly/internal/proof/trusted/sentset"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 )

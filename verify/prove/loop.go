@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/clock"
 	"molly/verify"
-	"molly/verify/prove/internal/translate"
 )
 
 // A search without the exact semantics needs a concrete run that repeats a state, to confirm that a violation

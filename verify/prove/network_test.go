@@ -10,8 +10,8 @@ import (
 
 	"molly/dedalus"
 	"molly/internal/dev/volume"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
-	"molly/verify/certify"
 	"molly/verify/prove"
 )
 

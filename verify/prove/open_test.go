@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/verify"
 )
 

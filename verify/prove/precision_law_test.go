@@ -7,14 +7,14 @@ import (
 	"fmt"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/dev/volume"
-	"molly/internal/induction/lemmas"
-	"molly/internal/induction/sentset"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/search/lemmas"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/sentset"
 	"molly/verify"
-	"molly/verify/prove/internal/proofcheck"
 )
 
 // A concrete run ends the search for lemmas at the first precision, so a flawed program never reaches the higher

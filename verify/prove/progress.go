@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/search/interleave"
 	"molly/internal/spec/obstacle"
-	"molly/verify/prove/internal/interleave"
 )
 
 // A second search of interleaved steps decides pre, post and the transient relations, once the first has

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 )
 
 // progressOf returns the progress properties of a spec with its failure model, or nil if it has none.

@@ -4,14 +4,14 @@ import (
 	"context"
 	"errors"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/search/explicit"
+	"molly/internal/proof/search/ic3"
+	"molly/internal/proof/trusted/proofcheck"
 	"molly/verify"
-	"molly/verify/prove/internal/explicit"
-	"molly/verify/prove/internal/ic3"
-	"molly/verify/prove/internal/proofcheck"
 )
 
 // The work of IC3 up to which the enumeration waits. Clauses are the better proof, because they can be read.

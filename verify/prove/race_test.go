@@ -9,9 +9,9 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
-	"molly/verify/certify"
 )
 
 // conclusions returns the part of a result that does not depend on the search.

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
+	"molly/eval/circuit"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"

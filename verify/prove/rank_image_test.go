@@ -9,14 +9,14 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/dev/volume"
+	"molly/internal/proof/trusted/translate"
 	"molly/verify"
-	"molly/verify/prove/internal/translate"
 )
 
 // Each run of eval has an image in the system with ranks. The law feeds that system the faults and inputs of a run and

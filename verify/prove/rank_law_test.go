@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
@@ -19,11 +19,11 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
-	"molly/internal/random"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/translate"
+	"molly/internal/runs/random"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/translate"
 )
 
 // No run contradicts a proof by ranks, or one under caps that end at EFF. The oracles are concrete runs and the

@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
+	"molly/internal/proof/search/ic3"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/obstacle"
-	"molly/verify/prove/internal/ic3"
-	"molly/verify/prove/internal/translate"
 )
 
 // A trace of a system with ranks may give a gap other lengths than any run does. To get a real run, this file

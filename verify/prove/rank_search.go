@@ -7,12 +7,12 @@ import (
 	"maps"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/obstacle"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/translate"
 )
 
 // Once a counter is known to grow, the searches of the circuit start again with ranks for it.

@@ -10,10 +10,10 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/translate"
 )
 
 // attempts numbers its requests, and accepts only the answer to the latest.

@@ -6,10 +6,10 @@ import (
 	"errors"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/search/interleave"
+	"molly/internal/proof/trusted/proofcheck"
 	"molly/verify"
-	"molly/verify/prove/internal/interleave"
-	"molly/verify/prove/internal/proofcheck"
 )
 
 // On a network that loses nothing, the states of the search of interleaved steps also bound the recovery time. That

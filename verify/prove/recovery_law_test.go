@@ -9,16 +9,16 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
-	"molly/internal/random"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/translate"
+	"molly/internal/runs/random"
 	"molly/verify"
-	"molly/verify/prove/internal/translate"
 )
 
 // If lemmas prove progress, no covered run stays stuck after its faults stop. Neither the exact prover nor the

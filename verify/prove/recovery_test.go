@@ -12,9 +12,9 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
-	"molly/verify/prove/internal/serial"
-	"molly/verify/prove/internal/serialcheck"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/serial"
+	"molly/internal/proof/trusted/serialcheck"
 )
 
 // boundOfSteps returns the bound on the recovery time that the states give, whether or not a run confirms it.

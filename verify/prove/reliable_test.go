@@ -5,8 +5,8 @@ import (
 	"math/bits"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/verify/prove"

@@ -8,10 +8,10 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/random"
+	"molly/internal/proof/search/interleave"
+	"molly/internal/runs/random"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/interleave"
 )
 
 // errUnconfirmed means that no admissible run follows a trace of interleaved steps to its goal.

@@ -6,8 +6,8 @@ import (
 	"math/rand/v2"
 
 	"molly/internal/base/meter"
-	"molly/verify/prove/internal/ic3"
-	"molly/verify/prove/internal/translate"
+	"molly/internal/proof/search/ic3"
+	"molly/internal/proof/trusted/translate"
 )
 
 // batch is 64 bit-parallel random executions. They share EFF, unless an outage postpones it.

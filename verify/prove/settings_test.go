@@ -9,7 +9,7 @@ import (
 	"molly/internal/dev/pairs"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 	"molly/verify"
 )
 

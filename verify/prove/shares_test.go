@@ -3,9 +3,9 @@ package prove
 import (
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
 )
 
 // These are the turns of a spec without queues, to which the steps do not apply.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"testing"
 
-	"molly/datalog"
-	"molly/internal/induction/sample"
-	"molly/internal/induction/sentset"
-	"molly/internal/portfolio"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/search/sample"
+	"molly/internal/proof/trusted/sentset"
 )
 
 // votes elects a candidate if its votes, doubled, compare with the number of servers as given.

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/search/interleave"
+	"molly/internal/proof/trusted/serial"
+	"molly/internal/proof/trusted/translate"
 	"molly/verify"
-	"molly/verify/prove/internal/interleave"
-	"molly/verify/prove/internal/serial"
-	"molly/verify/prove/internal/translate"
 )
 
 // The warnings about a pass need bounded searches, which take far longer than a search of interleaved steps.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/internal/proof/search/explicit"
+	"molly/internal/proof/trusted/translate"
 	"molly/verify/internal/renaming"
-	"molly/verify/prove/internal/explicit"
-	"molly/verify/prove/internal/translate"
 	"molly/verify/symmetry"
 )
 

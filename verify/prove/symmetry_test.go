@@ -9,17 +9,17 @@ import (
 	"strings"
 	"testing"
 
-	"molly/circuit"
 	"molly/dedalus"
+	"molly/eval/circuit"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/search/explicit"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/sequential"
 	"molly/protocols"
 	"molly/verify"
-	"molly/verify/prove/internal/explicit"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/sequential"
 )
 
 // nearlySymmetric returns a protocol in which b and c, or all three nodes, are usually interchangeable.

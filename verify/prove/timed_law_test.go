@@ -8,14 +8,14 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/sentset"
 	"molly/verify"
-	"molly/verify/prove/internal/proofcheck"
 )
 
 // As for the precisions (precision_law_test.go), a concrete run would keep a flawed program from reaching the

@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/verify/prove/internal/ic3"
-	"molly/verify/prove/internal/translate"
+	"molly/internal/proof/search/ic3"
+	"molly/internal/proof/trusted/translate"
 )
 
 // execution summarizes the run of a trace. Times count from 1, and 0 means none.

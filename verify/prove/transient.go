@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 
-	"molly/circuit"
+	"molly/eval/circuit"
+	"molly/internal/proof/search/ic3"
 	"molly/verify"
-	"molly/verify/prove/internal/ic3"
 )
 
 // A run with faults only before EFF is also a run for every later EFF. So a tuple can hold for more than K

@@ -1,11 +1,11 @@
 package prove
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/obstacle"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/translate"
 )
 
 // UnsupportedError reports that a program has no exact finite model.

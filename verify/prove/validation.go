@@ -6,14 +6,14 @@ import (
 	"fmt"
 	"maps"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/random"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/validate"
+	"molly/internal/runs/random"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/validate"
 )
 
 // No proof is accepted before package validate has tested it on the spec itself.

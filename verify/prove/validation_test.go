@@ -15,12 +15,12 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
-	"molly/internal/portfolio"
+	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/proofcheck"
+	"molly/internal/proof/trusted/serial"
+	"molly/internal/proof/validate"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/proofcheck"
-	"molly/verify/prove/internal/serial"
-	"molly/verify/prove/internal/validate"
 )
 
 func init() {

@@ -3,11 +3,11 @@ package prove
 import (
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
+	"molly/internal/proof/search/interleave"
 	"molly/verify"
-	"molly/verify/prove/internal/interleave"
 )
 
 // watcher states the claims and the conditions for non-vacuity as watches, for a search that has more

@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
+	"molly/internal/proof/trusted/translate"
 	"molly/internal/spec/obstacle"
-	"molly/verify/prove/internal/translate"
 )
 
 // A proof also shows that no run leaves the domains of its timers, counters and channels. So this file can guess

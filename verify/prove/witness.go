@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
+	"molly/internal/proof/search/ic3"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
-	"molly/verify/prove/internal/ic3"
 )
 
 // Witness is an execution that a concrete run has confirmed. It is not necessarily minimal.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 	"molly/verify/internal/mutate"
 )

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 	"molly/verify/internal/mutate"
 )

@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/verify"
 	"molly/verify/internal/mutate"

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/verify/internal/mutate"
 )
 

@@ -3,8 +3,8 @@ package repair
 import (
 	"slices"
 
-	"molly/datalog"
-	"molly/internal/tolerance"
+	"molly/dedalus/datalog"
+	"molly/internal/decide/tolerance"
 	"molly/verify"
 )
 

@@ -9,7 +9,7 @@ package repair
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/verify"
 	"molly/verify/prove"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/lazy"
 	"molly/verify/internal/mutate"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // maxLabellings limits the work to canonicalize a rule. Beyond it, the canonical form depends on

@@ -3,7 +3,7 @@ package symmetry
 import (
 	"math/bits"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // clause is a fact or rule prepared for colour refinement. literals[0] is the head.

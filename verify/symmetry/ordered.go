@@ -1,7 +1,7 @@
 package symmetry
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // ordered reports for each node whether its name can reach <, <=, >, >=, min or max. All other

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"

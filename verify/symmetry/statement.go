@@ -1,7 +1,7 @@
 package symmetry
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -3,7 +3,7 @@ package symmetry
 import (
 	"encoding/binary"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // verifier decides whether a permutation is a symmetry, by renaming the program.

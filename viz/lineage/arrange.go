@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/viz/layered"
+	"molly/viz/internal/layered"
 )
 
 // layers returns the fewest possible layers. Each time is a band of layers, with the latest on top.

@@ -19,7 +19,7 @@ import (
 	"strings"
 
 	"molly/viz"
-	"molly/viz/layered"
+	"molly/viz/internal/layered"
 	"molly/viz/scene"
 )
 

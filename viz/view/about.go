@@ -3,7 +3,7 @@ package view
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // About returns the node that a tuple belongs to, if any: its first column, or else the only node

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/within"
 	"molly/internal/explain/outline"
 	"molly/internal/explain/story"

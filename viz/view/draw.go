@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/within"
+	"molly/internal/decide/conclusion"
 	"molly/internal/explain/cause"
-	"molly/internal/explain/conclusion"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz"

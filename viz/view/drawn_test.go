@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/dev/bundled"
 	"molly/internal/dev/randprog"

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/lazy"
 	"molly/internal/explain/wording"
 )

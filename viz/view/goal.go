@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/conclusion"
+	"molly/internal/decide/conclusion"
 	"molly/internal/explain/routes"
 	"molly/internal/explain/story"
 	"molly/provenance"

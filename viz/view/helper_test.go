@@ -19,7 +19,7 @@ func TestHelperLabels(t *testing.T) {
 		"delete":   {`lock("s", "a")@3 is deleted`},
 		"fault":    {`value("a", _)@1 does not have a value from the previous round`},
 	} {
-		text, err := os.ReadFile("../../internal/crosscheck/testdata/causes/" + name + ".ded")
+		text, err := os.ReadFile("../../internal/dev/crosscheck/testdata/causes/" + name + ".ded")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -3,7 +3,7 @@ package view
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/explain/cause"

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/explain/waits"
 	"molly/protocols"

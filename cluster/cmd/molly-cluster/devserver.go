@@ -12,7 +12,7 @@ import (
 
 	"go.temporal.io/api/enums/v1"
 
-	"molly/internal/live/child"
+	"molly/internal/code/live/child"
 )
 
 // devServer is Temporal's development server on loopback.

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"molly/internal/base/shell"
+	"molly/internal/code/live/child"
 	"molly/internal/dev/volume"
-	"molly/internal/live/child"
 )
 
 // patience bounds every wait. No test depends on the speed of the machine otherwise.

@@ -18,12 +18,12 @@ import (
 
 	"molly/cluster/internal/campaign"
 	"molly/internal/base/atomicfile"
+	"molly/internal/code/live/child"
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/shardfile"
 	"molly/internal/front/terminal"
-	"molly/internal/live/child"
 )
 
 // run is one invocation of the run command.

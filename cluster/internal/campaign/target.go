@@ -12,7 +12,7 @@ import (
 
 	"molly/internal/base/shard"
 	"molly/internal/base/shell"
-	"molly/internal/live/child"
+	"molly/internal/code/live/child"
 )
 
 // Target is a command line of molly, or of a program built on node/host.

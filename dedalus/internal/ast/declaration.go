@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"

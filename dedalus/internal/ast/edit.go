@@ -1,6 +1,6 @@
 package ast
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // Edit replaces characters of one line with a text.
 type Edit struct {

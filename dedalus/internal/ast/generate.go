@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // FreshName makes base unique with a numeric suffix if necessary, and adds the result to taken.

@@ -1,7 +1,7 @@
 package ast
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 )
 

@@ -3,7 +3,7 @@ package ast
 import (
 	"github.com/alecthomas/participle/v2/lexer"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 )
 

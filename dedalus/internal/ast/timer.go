@@ -1,6 +1,6 @@
 package ast
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // Timer is the end of a rule such as `… after 2 every 4`, with the default for an omitted duration.
 type Timer struct {

@@ -4,7 +4,7 @@ package ast
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 )
 

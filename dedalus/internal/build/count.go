@@ -3,7 +3,7 @@ package build
 import (
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 )

@@ -1,7 +1,7 @@
 package build
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 )
 

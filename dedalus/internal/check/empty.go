@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 	"molly/internal/base/nearest"

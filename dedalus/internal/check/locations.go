@@ -3,7 +3,7 @@ package check
 import (
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 )

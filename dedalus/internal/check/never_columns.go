@@ -1,7 +1,7 @@
 package check
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 )

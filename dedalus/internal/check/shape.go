@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/form/count"
 	"molly/dedalus/internal/form/may"

@@ -3,7 +3,7 @@ package lower
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 	"molly/dedalus/syntax"

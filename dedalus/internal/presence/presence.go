@@ -6,7 +6,7 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

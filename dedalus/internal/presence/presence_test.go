@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/presence"
 	"molly/failure"
 	"molly/internal/dev/volume"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 )
 

@@ -1,7 +1,7 @@
 package unit
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"

@@ -3,7 +3,7 @@ package unit
 import (
 	"maps"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/build"
 	"molly/dedalus/syntax"

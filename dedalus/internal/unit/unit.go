@@ -2,7 +2,7 @@
 package unit
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/build"
 	"molly/dedalus/internal/report"

@@ -3,7 +3,7 @@ package warn
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
 )

@@ -3,7 +3,7 @@ package mutex
 import (
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 )
 
 // maxCases is the largest number of children for which joinCases compares all pairs.

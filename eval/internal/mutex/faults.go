@@ -1,7 +1,7 @@
 package mutex
 
 import (
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

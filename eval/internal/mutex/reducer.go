@@ -13,7 +13,7 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/meter"
 )

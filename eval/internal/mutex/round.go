@@ -4,7 +4,7 @@ import (
 	"context"
 	"math/bits"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 )
 
 // Round describes the source circuit when the facts of a round are complete.

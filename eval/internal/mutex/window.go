@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 )
 
 // window tracks the recent nodes of a circuit, each in a slot, and their mutually exclusive literals.

@@ -13,18 +13,18 @@ import (
 // clockReaders lists the files of the spec engine that may read the wall clock, each with its reason.
 // A limit that the user has not set must count work instead, or a busy machine changes the answer.
 var clockReaders = map[string]string{
-	"bounds.go":                       "reports the elapsed time",
-	"internal/decide/decide.go":       "reports the elapsed time",
-	"internal/decide/schedule.go":     "reports the elapsed time",
-	"verify/partial.go":               "reports the elapsed time",
-	"internal/base/memlimit/watch.go": "samples the memory",
-	"internal/base/meter/await.go":    "yields while an external solver runs, except under a work limit",
-	"internal/tolerance/analyze.go":   "applies --timeout-each",
-	"verify/expect/run.go":            "applies --timeout-each",
-	"verify/expect/upgrade.go":        "applies --timeout-each",
-	"verify/incumbent.go":             "limits the salvage after a timeout or an interrupt",
-	"verify/prove/bounded.go":         "reserves a part of --timeout",
-	"viz/sample/search.go":            "reserves a part of --timeout",
+	"bounds.go":                            "reports the elapsed time",
+	"internal/decide/decide.go":            "reports the elapsed time",
+	"internal/decide/schedule.go":          "reports the elapsed time",
+	"verify/partial.go":                    "reports the elapsed time",
+	"internal/base/memlimit/watch.go":      "samples the memory",
+	"internal/base/meter/await.go":         "yields while an external solver runs, except under a work limit",
+	"internal/decide/tolerance/analyze.go": "applies --timeout-each",
+	"verify/expect/run.go":                 "applies --timeout-each",
+	"verify/expect/upgrade.go":             "applies --timeout-each",
+	"verify/incumbent.go":                  "limits the salvage after a timeout or an interrupt",
+	"verify/prove/bounded.go":              "reserves a part of --timeout",
+	"internal/output/sample/search.go":     "reserves a part of --timeout",
 
 	"internal/front/verification/verification.go": "reports the elapsed time",
 }
@@ -42,7 +42,7 @@ func decidesSpecs(pkg string) bool {
 	isIn := func(directories ...string) bool {
 		return slices.ContainsFunc(directories, func(d string) bool { return within(pkg, d) })
 	}
-	if isIn("explore", "node", "sim", "internal/live") {
+	if isIn("explore", "node", "sim", "internal/code/live") {
 		return false
 	}
 	shared := pkg == "." || isIn("internal/front/verification", "internal/front/proving")

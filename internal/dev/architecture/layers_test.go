@@ -34,25 +34,25 @@ var directories = map[layer][]string{
 	base: {"internal/base"},
 	engine: {
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
-		"internal/conform", "internal/decide", "internal/doubt", "internal/explain", "internal/live", "internal/machine",
-		"internal/guided", "internal/induction", "internal/portfolio", "internal/random", "internal/rounds",
-		"internal/legacy", "internal/spec", "internal/tolerance",
+		"internal/code/conform", "internal/decide", "internal/decide/doubt", "internal/explain", "internal/code/live", "internal/runs/machine",
+		"internal/runs/guided", "internal/proof", "internal/proof/portfolio", "internal/runs/random", "internal/runs/rounds",
+		"internal/legacy", "internal/spec", "internal/decide/tolerance",
 		"node", "protocols", "provenance", "sim", "sweep", "verify",
 	},
-	output: {"export", "internal/front/render", "internal/live/view", "viz"},
+	output: {"export", "internal/front/render", "internal/output/liveview", "viz"},
 	front: {
 		".", "cluster", "cmd", "debug", "docs", "examples/etcd", "examples/nats", "examples/raftkv",
-		"internal/front", "internal/live/livecmd", "lsp",
+		"internal/front", "internal/front/livecmd", "lsp",
 		"mcp", "node/etcdraft/cmd", "node/host", "playground",
 	},
-	dev: {"internal/crosscheck", "internal/dev"},
+	dev: {"internal/dev/crosscheck", "internal/dev"},
 }
 
 // independent lists packages that cross-check the optimized engine. They must not import it,
 // directly or indirectly, or they would inherit its bugs.
 var (
-	independent = []string{"datalog/naive", "verify/certify", "verify/prove/internal/serialcheck", "export/asp", "export/souffle"}
-	optimized   = []string{"circuit", "eval", "hazard", "provenance", "internal/machine", "verify/prove/internal/interleave"}
+	independent = []string{"dedalus/datalog/naive", "internal/proof/trusted/certify", "internal/proof/trusted/serialcheck", "internal/output/asp", "internal/output/souffle"}
+	optimized   = []string{"circuit", "eval", "hazard", "provenance", "internal/runs/machine", "internal/proof/search/interleave"}
 )
 
 func within(pkg, directory string) bool {
@@ -136,14 +136,14 @@ func TestLayers(t *testing.T) {
 
 func TestLayerViolationsAreFound(t *testing.T) {
 	got := layerViolations(map[string][]string{
-		"eval":                {"datalog", "viz/scene"},
-		"internal/base/shell": {"failure"},
-		"export/text":         {"internal/front/render/ansi", "internal/front/cli"},
-		"newcomer":            nil,
+		"eval":                 {"datalog", "viz/scene"},
+		"internal/base/shell":  {"failure"},
+		"internal/output/text": {"internal/output/ansi", "internal/front/cli"},
+		"newcomer":             nil,
 	})
 	want := []string{
 		"eval (engine) imports viz/scene (output)",
-		"export/text (output) imports internal/front/cli (front)",
+		"internal/output/text (output) imports internal/front/cli (front)",
 		"internal/base/shell (base) imports failure (engine)",
 		"newcomer belongs to no layer",
 	}
@@ -161,17 +161,17 @@ func TestCrossChecksAreIndependent(t *testing.T) {
 
 // searches lists the packages that guess, and the validation of proofs, which uses them.
 var searches = []string{
-	"hazard", "internal/base/cdcl", "internal/decide", "internal/guided", "internal/portfolio", "internal/random",
-	"internal/induction/lead", "internal/induction/lemmas", "internal/induction/sample",
-	"internal/machine", "internal/rounds", "verify",
+	"hazard", "internal/base/cdcl", "internal/decide", "internal/runs/guided", "internal/proof/portfolio", "internal/runs/random",
+	"internal/proof/search/lead", "internal/proof/search/lemmas", "internal/proof/search/sample",
+	"internal/runs/machine", "internal/runs/rounds", "verify",
 }
 
 // trusted lists the translations and checkers on which a proof rests. Some are below a directory of searches.
 var trusted = []string{
-	"verify/prove/internal/proofcheck", "verify/prove/internal/translate", "verify/prove/internal/sequential",
-	"verify/prove/internal/serial", "verify/prove/internal/serialcheck", "verify/certify",
-	"internal/induction/sentset", "internal/induction/relative", "internal/induction/limit", "internal/induction/check",
-	"internal/spec/extent",
+	"internal/proof/trusted/proofcheck", "internal/proof/trusted/translate", "internal/proof/trusted/sequential",
+	"internal/proof/trusted/serial", "internal/proof/trusted/serialcheck", "internal/proof/trusted/certify",
+	"internal/proof/trusted/sentset", "internal/proof/trusted/relative", "internal/proof/trusted/limit", "internal/proof/trusted/check",
+	"internal/proof/trusted/extent",
 }
 
 // solverInterface links every SAT solver. The checkers select gini, which no prover uses.
@@ -206,18 +206,18 @@ func TestTrustedCodeImportsNoSearch(t *testing.T) {
 			t.Errorf("%s depends on a search: %s", pkg, found)
 		}
 	}
-	wantNoDependency(t, graph, "verify/prove/internal/translate", []string{solverInterface})
+	wantNoDependency(t, graph, "internal/proof/trusted/translate", []string{solverInterface})
 }
 
 func TestImportedSearchesAreFound(t *testing.T) {
 	got := searchesOf(map[string][]string{
-		"checker":                  {"internal/induction/check", "verify/certify", "verify/prove/internal/ic3"},
-		"internal/induction/check": {solverInterface, "internal/induction/sample"},
-		solverInterface:            {"internal/base/cdcl"},
+		"checker":                      {"internal/proof/trusted/check", "internal/proof/trusted/certify", "internal/proof/search/ic3"},
+		"internal/proof/trusted/check": {solverInterface, "internal/proof/search/sample"},
+		solverInterface:                {"internal/base/cdcl"},
 	}, "checker")
 	want := []string{
-		"checker imports verify/prove/internal/ic3",
-		"internal/induction/check imports internal/induction/sample",
+		"checker imports internal/proof/search/ic3",
+		"internal/proof/trusted/check imports internal/proof/search/sample",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

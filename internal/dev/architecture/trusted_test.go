@@ -32,7 +32,7 @@ func TestTrustedBase(t *testing.T) {
 		})
 	}
 	lines := make([]int, len(rows))
-	for name, n := range linkedLines(t, "verify/prove/internal/proofcheck") {
+	for name, n := range linkedLines(t, "internal/proof/trusted/proofcheck") {
 		if i := rowOf(name); i >= 0 {
 			lines[i] += n
 		} else {
@@ -46,8 +46,8 @@ func TestTrustedBase(t *testing.T) {
 		}
 	}
 	for column, checker := range map[int]string{
-		boundedColumn: "verify/certify", circuitColumn: "verify/prove/internal/translate",
-		stepsColumn: "verify/prove/internal/serialcheck", lemmasColumn: "internal/induction/check",
+		boundedColumn: "internal/proof/trusted/certify", circuitColumn: "internal/proof/trusted/translate",
+		stepsColumn: "internal/proof/trusted/serialcheck", lemmasColumn: "internal/proof/trusted/check",
 	} {
 		for name := range linkedLines(t, checker) {
 			i := rowOf(name)
@@ -93,7 +93,7 @@ func linkedLines(t *testing.T, pkg string) map[string]int {
 		switch {
 		case fields[1] != "molly":
 			name = fields[1]
-		case within(name, "verify/prove/internal"), within(name, "internal/induction"):
+		case within(name, "verify/prove/internal"), within(name, "internal/proof"):
 			name = path.Base(name)
 		case within(name, "internal/base") && !slices.Contains(unusedSolvers, name):
 			name = "internal/base"

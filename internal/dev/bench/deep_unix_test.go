@@ -57,7 +57,7 @@ func BenchmarkDeepBugs(b *testing.B) {
 	}
 }
 
-const deepFlaws = "internal/guided/testdata"
+const deepFlaws = "internal/runs/guided/testdata"
 
 func countFound(b *testing.B, molly string, list []flaws.Flaw, seeds int) (found int) {
 	measured, foundBefore := samples{}, 0

@@ -32,7 +32,7 @@ func BenchmarkExactSearch(b *testing.B) {
 	}
 	product, baseline := 1.0, os.Getenv("MOLLY_BASELINE")
 	for _, p := range problems {
-		text, err := os.ReadFile(filepath.Join("internal/guided/testdata", p.file))
+		text, err := os.ReadFile(filepath.Join("internal/runs/guided/testdata", p.file))
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -16,7 +16,7 @@ import (
 func BenchmarkOutlines(b *testing.B) {
 	const mmPerPoint = 25.4 / 72
 	measured := samples{}
-	for _, f := range flaws.Read(b, "../../guided/testdata") {
+	for _, f := range flaws.Read(b, "../../runs/guided/testdata") {
 		o, err := causes.Outline(b.Context(), causes.Replay(b, f), nil, waits.DefaultWork)
 		if err != nil || o == nil {
 			b.Fatalf("%s has no outline: %v", f.Name, err)

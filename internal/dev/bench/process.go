@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"molly/dedalus"
-	"molly/export/asp"
-	"molly/export/text"
+	"molly/internal/output/asp"
+	"molly/internal/output/text"
 )
 
 // process is what a whole process took, start-up included.

@@ -14,7 +14,7 @@ import (
 func BenchmarkWaiting(b *testing.B) {
 	const (
 		provable = "internal/dev/bench/testdata/interleaved/"
-		fullSize = "internal/guided/testdata/"
+		fullSize = "internal/runs/guided/testdata/"
 		eventual = `(?m)^proved: `
 		timed    = `(?m)^proved: .* from \d+ rounds`
 		bounded  = `(?m)^(certified|inconclusive): `

@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waiver"
 	"molly/internal/explain/wording"
-	"molly/internal/spec/waiver"
 )
 
 // absences checks each guard that is said to withhold a tuple: the cause and the lineage have it, and a run

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/dev/scenes"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/conclusion"
+	"molly/internal/decide/conclusion"
 	"molly/internal/explain/story"
 	"molly/internal/explain/support"
 	"molly/viz/scene"

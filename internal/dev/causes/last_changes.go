@@ -3,7 +3,7 @@ package causes
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"

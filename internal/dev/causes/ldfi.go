@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/explain/support"
 	"molly/provenance"

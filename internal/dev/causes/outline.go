@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"

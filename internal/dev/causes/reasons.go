@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"

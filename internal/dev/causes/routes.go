@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/explain/routes"
 	"molly/internal/explain/story"

@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waiver"
 	"molly/internal/explain/wording"
-	"molly/internal/spec/waiver"
 )
 
 // checkedTurns are the turns of the loop in which a lift is repeated. Package waits uses 0 and 3.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"

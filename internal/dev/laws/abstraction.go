@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/trusted/sentset"
 	"molly/internal/spec/obstacle"
 )
 

@@ -3,9 +3,9 @@ package laws
 import (
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
-	"molly/internal/induction/sentset"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
+	"molly/internal/proof/trusted/sentset"
 )
 
 // AbstractionOfCopies is [Abstraction] on a reliable asynchronous network, for programs that send

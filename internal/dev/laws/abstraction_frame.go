@@ -1,9 +1,9 @@
 package laws
 
 import (
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/internal/base/cdcl"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/trusted/sentset"
 )
 
 // A frame is a copy of a circuit in a SAT solver. It encodes each gate on first use.

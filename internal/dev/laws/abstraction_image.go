@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/internal/base/cdcl"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/trusted/sentset"
 )
 
 // An imageSearch finds the images of runs with SAT, so it assumes nothing about the inputs of the

@@ -3,7 +3,7 @@ package laws
 import (
 	"slices"
 
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/trusted/sentset"
 )
 
 // AbstractionOfParts is [Abstraction] for programs whose headers have columns that their parts do not share. If

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/dev/tier"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/trusted/sentset"
 )
 
 func TestLawAbstraction(t *testing.T) {

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"molly/circuit"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/dev/randprog"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/trusted/sentset"
 )
 
 // AbstractionOfTimes is [Abstraction] for programs that compute with times, in runs so long that those get old.

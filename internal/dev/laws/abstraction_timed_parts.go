@@ -4,9 +4,9 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/dev/randprog"
-	"molly/internal/induction/sentset"
+	"molly/internal/proof/trusted/sentset"
 	"molly/internal/spec/obstacle"
 )
 

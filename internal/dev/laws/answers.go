@@ -6,9 +6,9 @@ import (
 
 	"molly"
 	"molly/failure"
+	"molly/internal/proof/trusted/certify"
 	"molly/sweep"
 	"molly/verify"
-	"molly/verify/certify"
 )
 
 // OneAnswer is the law that a result which Molly derives from another equals that of a direct verify:

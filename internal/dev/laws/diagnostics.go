@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 	"molly/verify"
 )

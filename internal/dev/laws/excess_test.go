@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/provenance"
 	"molly/verify/prove"
 )

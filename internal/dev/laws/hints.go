@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 )
 
 // Hints is the law that applying a quick fix, or a hint that spells out an edit, gives a valid

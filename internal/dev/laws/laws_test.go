@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"

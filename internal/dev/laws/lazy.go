@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"molly"
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/verify"
 )
 

@@ -2,7 +2,7 @@ package laws
 
 import (
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/dev/causes"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/outline"

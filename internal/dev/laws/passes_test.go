@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"

@@ -1,7 +1,7 @@
 package laws
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // The warning wrong-role and the line "Not covered" rely on a placement that misses no node.

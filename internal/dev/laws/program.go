@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/causes"

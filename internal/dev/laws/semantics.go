@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
-	"molly/internal/guided"
-	"molly/internal/rounds"
+	"molly/internal/runs/guided"
+	"molly/internal/runs/rounds"
 	"molly/verify"
 )
 

@@ -3,7 +3,7 @@ package laws
 import (
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/tier"

@@ -10,8 +10,8 @@ import (
 	"testing/fstest"
 
 	"molly"
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/dedalus/syntax"
 	"molly/failure"
 )

@@ -14,7 +14,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/tolerance"
+	"molly/internal/decide/tolerance"
 	"molly/verify"
 	"molly/verify/prove"
 )

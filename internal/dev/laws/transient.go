@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/verify"
 	"molly/verify/prove"

@@ -3,44 +3,44 @@ package mutation
 // asynchrony lists bugs in delay, duplication, outages, restarts and optional inputs.
 var asynchrony = []mutant{
 	{
-		name: "what is late by d rounds is late by d−1", file: "circuit/network.go",
+		name: "what is late by d rounds is late by d−1", file: "eval/circuit/network.go",
 		old: "n.heldUp(from, to, time, rounds+1).Not(),", new: "n.heldUp(from, to, time, rounds+2).Not(),",
-		packages: "./circuit ./eval",
+		packages: "./eval/circuit ./eval",
 	},
 	{
-		name: "a copy of what is lost", file: "circuit/network.go",
+		name: "a copy of what is lost", file: "eval/circuit/network.go",
 		old: "n.circuit.And(n.first(from, to, sent, rounds-d), n.copied(from, to, sent, d))", new: "n.circuit.And(n.heldUp(from, to, sent, rounds-d), n.heldUp(from, to, sent, rounds-d+1).Not(), n.copied(from, to, sent, d))",
-		packages: "./circuit ./eval",
+		packages: "./eval/circuit ./eval",
 	},
 	{
 		name: "a copy comes at the time of the first", file: "failure/loss.go",
 		old: "return []int{first, first + copied.D}", new: "return []int{first, first + copied.D - 1}",
-		packages: "./failure ./circuit ./eval",
+		packages: "./failure ./eval/circuit ./eval",
 	},
 	{
-		name: "links keep order for two messages only", file: "circuit/network.go",
+		name: "links keep order for two messages only", file: "eval/circuit/network.go",
 		old: "l = n.circuit.Or(own, n.holdsUp(from, to, time-1, rounds+1))", new: "l = own",
-		packages: "./circuit ./eval",
+		packages: "./eval/circuit ./eval",
 	},
 	{
 		name: "links keep order in one run as if later ones held up", file: "failure/loss.go",
 		old: "for t := max(1, time-spec.Delay); t < time; t++ {", new: "for t := max(1, time-spec.Delay) + 1; t < time; t++ {",
-		packages: "./failure ./circuit ./eval",
+		packages: "./failure ./eval/circuit ./eval",
 	},
 	{
-		name: "an outage may last beyond EFF", file: "circuit/network.go",
+		name: "an outage may last beyond EFF", file: "eval/circuit/network.go",
 		old: "until > n.spec.EFF, from", new: "until > n.spec.EOT, from",
-		packages: "./circuit ./eval ./verify",
+		packages: "./eval/circuit ./eval ./verify",
 	},
 	{
 		name: "a node is down at the time at which it comes back", file: "failure/loss.go",
 		old: "f.Time <= time && time < f.Until {", new: "f.Time <= time && time <= f.Until {",
-		packages: "./failure ./circuit ./eval",
+		packages: "./failure ./eval/circuit ./eval",
 	},
 	{
-		name: "a node that comes back does not boot", file: "circuit/network.go",
+		name: "a node that comes back does not boot", file: "eval/circuit/network.go",
 		old: "for from := 1; from < time; from++ {\n\t\tways = append(ways, n.Outage(node, from, time))", new: "for from := 1; from < time-1; from++ {\n\t\tways = append(ways, n.Outage(node, from, time))",
-		packages: "./circuit ./eval",
+		packages: "./eval/circuit ./eval",
 	},
 	{
 		name: "what arrives at a node that is down arrives", file: "eval/network.go",

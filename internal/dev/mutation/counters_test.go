@@ -1,6 +1,6 @@
 package mutation
 
-const translation = "verify/prove/internal/translate/"
+const translation = "internal/proof/trusted/translate/"
 
 const counterTests = "./verify/prove -run ^TestRanks$|^TestCapsUntilEFF|LimitATime|OfRanks"
 

@@ -6,12 +6,12 @@ var wide = []mutant{
 	{
 		name: "what is late by d rounds comes by d-1, in a run", file: "failure/loss.go",
 		old: "return time + 1 + late.D", new: "return time + 1 + max(late.D-1, 0)",
-		packages: "./circuit ./eval",
+		packages: "./eval/circuit ./eval",
 	},
 	{
-		name: "the reference forgets a round of lateness", file: "datalog/naive/network.go",
+		name: "the reference forgets a round of lateness", file: "dedalus/datalog/naive/network.go",
 		old: "return sent + 1 + f.D", new: "return sent + f.D",
-		packages: "./datalog/naive",
+		packages: "./dedalus/datalog/naive",
 	},
 	{
 		name: "a second copy comes of what is lost", file: "failure/scenario.go",
@@ -19,9 +19,9 @@ var wide = []mutant{
 		packages: "./failure",
 	},
 	{
-		name: "the copy is counted from the sending", file: "circuit/network.go",
+		name: "the copy is counted from the sending", file: "eval/circuit/network.go",
 		old: "n.first(from, to, sent, rounds-d)", new: "n.first(from, to, sent, 0)",
-		packages: "./circuit",
+		packages: "./eval/circuit",
 	},
 	{
 		name: "what is written while the node is down is kept", file: "eval/outage.go",
@@ -31,22 +31,22 @@ var wide = []mutant{
 	{
 		name: "a node boots at time 1 even when it is down", file: "failure/loss.go",
 		old: "return time == 1 && !down", new: "return time == 1 || down && time == 0",
-		packages: "./circuit ./eval",
+		packages: "./eval/circuit ./eval",
 	},
 	{
 		name: "fifo holds up the other direction", file: "failure/loss.go",
 		old: "first = max(first, s.arrival(from, to, t))", new: "first = max(first, s.arrival(to, from, t))",
-		packages: "./circuit ./eval",
+		packages: "./eval/circuit ./eval",
 	},
 	{
-		name: "with fifo, what is lost holds up", file: "circuit/network.go",
+		name: "with fifo, what is lost holds up", file: "eval/circuit/network.go",
 		old: "n.circuit.And(n.late(from, to, time, rounds), n.Lost(from, to, time).Not(), n.Down", new: "n.circuit.And(n.late(from, to, time, rounds), n.Down",
-		packages: "./circuit",
+		packages: "./eval/circuit",
 	},
 	{
-		name: "what would be sent by a node that is down holds up", file: "circuit/network.go",
+		name: "what would be sent by a node that is down holds up", file: "eval/circuit/network.go",
 		old: ", n.Down(from, time).Not())\n\t\tl =", new: ")\n\t\tl =",
-		packages: "./circuit ./hazard ./verify",
+		packages: "./eval/circuit ./hazard ./verify",
 	},
 	{
 		name: "an outage may end after EFF, in the enumeration", file: "failure/enumerate.go",
@@ -69,9 +69,9 @@ var wide = []mutant{
 		packages: "./failure",
 	},
 	{
-		name: "a node that comes back counts twice, in counting", file: "circuit/bdd/status.go",
+		name: "a node that comes back counts twice, in counting", file: "eval/circuit/bdd/status.go",
 		old: "case crashes+outages > s.spec.Crashes,", new: "case crashes+2*outages > s.spec.Crashes,",
-		packages: "./circuit/bdd",
+		packages: "./eval/circuit/bdd",
 	},
 	{
 		name: "a node that comes back is not counted among those that do", file: "hazard/cnf/admissible.go",

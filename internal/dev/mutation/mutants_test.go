@@ -8,30 +8,30 @@ var mutants = []mutant{
 		packages: "./eval",
 	},
 	{
-		name: "what a node that has crashed sends suffers", file: "circuit/bdd/decision.go",
+		name: "what a node that has crashed sends suffers", file: "eval/circuit/bdd/decision.go",
 		old:      "c.addNoOp(d, crashed, isDown)\n\tfor _, s := range []status{healthy, restarted} {",
 		new:      "c.addNoOp(d, isDown)\n\tfor _, s := range []status{healthy, crashed, restarted} {",
-		packages: "./circuit/bdd",
+		packages: "./eval/circuit/bdd",
 	},
 	{
-		name: "counting allows one crash too many", file: "circuit/bdd/status.go",
+		name: "counting allows one crash too many", file: "eval/circuit/bdd/status.go",
 		old: "crashes+outages > s.spec.Crashes", new: "crashes+outages > s.spec.Crashes+1",
-		packages: "./circuit/bdd",
+		packages: "./eval/circuit/bdd",
 	},
 	{
-		name: "an outage is over at once", file: "circuit/bdd/encoding.go",
+		name: "an outage is over at once", file: "eval/circuit/bdd/encoding.go",
 		old: "t == f.Until})", new: "true})",
-		packages: "./circuit/bdd",
+		packages: "./eval/circuit/bdd",
 	},
 	{
-		name: "a node comes back more likely late", file: "circuit/bdd/decision.go",
+		name: "a node comes back more likely late", file: "eval/circuit/bdd/decision.go",
 		old: "return not(part(one, later+1))", new: "return not(part(one, later+2))",
-		packages: "./circuit/bdd",
+		packages: "./eval/circuit/bdd",
 	},
 	{
-		name: "a complement does not reach the high child", file: "circuit/bdd/diagram.go",
+		name: "a complement does not reach the high child", file: "eval/circuit/bdd/diagram.go",
 		old: "return n.low ^ e&1, n.high ^ e&1", new: "return n.low ^ e&1, n.high",
-		packages: "./circuit/bdd",
+		packages: "./eval/circuit/bdd",
 	},
 	{
 		name: "ties are excluded with a fault too few", file: "hazard/cuts.go",
@@ -69,9 +69,9 @@ var mutants = []mutant{
 		packages: "./eval",
 	},
 	{
-		name: "losses end before EFF-1", file: "circuit/network.go",
+		name: "losses end before EFF-1", file: "eval/circuit/network.go",
 		old: "|| time >= n.spec.EFF {\n\t\treturn false", new: "|| time >= n.spec.EFF-1 {\n\t\treturn false",
-		packages: "./circuit ./eval ./verify",
+		packages: "./eval/circuit ./eval ./verify",
 	},
 	{
 		name: "losses in the enumeration still at EFF", file: "failure/spec.go",
@@ -109,14 +109,14 @@ var mutants = []mutant{
 		packages: "./eval",
 	},
 	{
-		name: "messages to oneself can be lost", file: "circuit/network.go",
+		name: "messages to oneself can be lost", file: "eval/circuit/network.go",
 		old: "\t\t\treturn False\n\t\t}\n\t\treturn n.Down(to, at).Not()\n", new: "\t\t\treturn False\n\t\t}\n\t\treturn n.circuit.And(n.Down(to, at).Not(), n.Crash(from, sent).Not())\n",
-		packages: "./circuit ./eval ./verify",
+		packages: "./eval/circuit ./eval ./verify",
 	},
 	{
-		name: "a crash spares its own time, in all runs at once", file: "circuit/network.go",
+		name: "a crash spares its own time, in all runs at once", file: "eval/circuit/network.go",
 		old: "n.circuit.Or(n.omitted(from, to, time), by[time])", new: "n.circuit.Or(n.omitted(from, to, time), by[time-1])",
-		packages: "./circuit ./eval", // in verify, the solver would not terminate on this circuit
+		packages: "./eval/circuit ./eval", // in verify, the solver would not terminate on this circuit
 	},
 	{
 		name: "a crash spares its own time, in a run", file: "failure/loss.go",
@@ -199,17 +199,17 @@ var mutants = []mutant{
 		packages: "./verify",
 	},
 	{
-		name: "a FIFO queue merges across another message", file: "datalog/queue_fifo.go",
+		name: "a FIFO queue merges across another message", file: "dedalus/datalog/queue_fifo.go",
 		old: "compare(older, Less, stamp), not(separated))", new: "compare(older, Less, stamp))",
 		packages: "./internal/dev/sugar",
 	},
 	{
-		name: "a pass of a queue forgets who has overtaken", file: "datalog/queue_fair.go",
+		name: "a pass of a queue forgets who has overtaken", file: "dedalus/datalog/queue_fair.go",
 		old: "q.add(Inductive, overtook, overtook, unfinished)", new: "q.add(Inductive, overtook, overtook, not(unfinished))",
 		packages: "./internal/dev/sugar",
 	},
 	{
-		name: "a possible tuple refutes its negation", file: "datalog/possible_join.go",
+		name: "a possible tuple refutes its negation", file: "dedalus/datalog/possible_join.go",
 		old: "func(i int) bool { return table.sure[i] }", new: "func(i int) bool { return true }",
 		packages: "./internal/dev/laws",
 	},
@@ -374,9 +374,9 @@ var mutants = []mutant{
 		packages: "./eval/... ./verify",
 	},
 	{
-		name: "half of the lanes of a negated literal are lost", file: "circuit/lanes.go",
+		name: "half of the lanes of a negated literal are lost", file: "eval/circuit/lanes.go",
 		old: "return l.value[lit>>1] ^ -uint64(lit&1)", new: "return l.value[lit>>1] ^ -uint64(lit&1)>>32",
-		packages: "./circuit ./eval",
+		packages: "./eval/circuit ./eval",
 	},
 	{
 		name: "some of several functions: only the first is asked about", file: "hazard/cnf/encode.go",

@@ -3,7 +3,7 @@ package mutation
 // network lists bugs in the asynchronous network and in pauses.
 var network = []mutant{
 	{
-		name: "a crashed sender's messages enter the pool if crashes is 1", file: "datalog/pool.go",
+		name: "a crashed sender's messages enter the pool if crashes is 1", file: "dedalus/datalog/pool.go",
 		old: "if spec.Crashes > 0 {", new: "if spec.Crashes > 1 {",
 		packages: "./internal/dev/sugar",
 	},
@@ -13,7 +13,7 @@ var network = []mutant{
 		packages: "./failure ./internal/dev/laws",
 	},
 	{
-		name: "a proof delivers the delayed copies of a message only together", file: "datalog/reliable.go",
+		name: "a proof delivers the delayed copies of a message only together", file: "dedalus/datalog/reliable.go",
 		old: "w.add(Inductive, atLeast(n), atLeast(min(n+1, many)), someStay)", new: "",
 		packages: "./verify/prove",
 	},
@@ -23,7 +23,7 @@ var network = []mutant{
 		packages: "./internal/dev/sugar",
 	},
 	{
-		name: "p(…)@k reads the tuples that a pause holds back", file: "datalog/pause.go",
+		name: "p(…)@k reads the tuples that a pause holds back", file: "dedalus/datalog/pause.go",
 		old: "if w.rewritten.dueTimes {", new: "if !w.rewritten.legacy {",
 		packages: "./internal/dev/laws",
 	},

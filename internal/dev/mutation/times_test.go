@@ -3,9 +3,9 @@ package mutation
 // times returns bugs in the trusted part of a timed proof by lemmas.
 func times() (list []mutant) {
 	add := func(file, name, old, new string) {
-		const packages = "./internal/induction/sentset ./internal/dev/laws"
+		const packages = "./internal/proof/trusted/sentset ./internal/dev/laws"
 		tests := " -failfast -run Timed|LawAbstractionOfTimes"
-		list = append(list, mutant{name, "internal/induction/" + file, old, new, packages + tests})
+		list = append(list, mutant{name, "internal/proof/trusted/" + file, old, new, packages + tests})
 	}
 	const branches = "relative/branches.go"
 	add(branches, "a comparison of old times is certain",

@@ -3,15 +3,15 @@ package mutation
 // These tests run no search for proofs, or require the reason for a rejection. So the validation of
 // a proof on concrete runs cannot hide a bug from them. With -short, -run enables no slow test.
 const (
-	translationTests = "./verify/prove/internal/translate"
-	sentsetTests     = "./internal/induction/sentset"
+	translationTests = "./internal/proof/trusted/translate"
+	sentsetTests     = "./internal/proof/trusted/sentset"
 	claimTests       = "./verify/prove -short -run ^TestForgedClaimsAreRejected$"
 	timedPartTests   = "./verify/prove -short -run ^TestTimedParts"
 )
 
 const (
-	checker = "verify/prove/internal/proofcheck/"
-	sentset = "internal/induction/sentset/"
+	checker = "internal/proof/trusted/proofcheck/"
+	sentset = "internal/proof/trusted/sentset/"
 )
 
 // trusted has bugs in the checkers and the translation on which a proof rests. The first tier must
@@ -144,11 +144,11 @@ var trusted = []mutant{
 		old: "if m.IgnoresParts {", new: "if m.IgnoresParts || m.Timing > Untimed {", packages: sentsetTests,
 	},
 	{
-		name: "a recorded part may hold times", file: "internal/induction/relative/columns.go",
+		name: "a recorded part may hold times", file: "internal/proof/trusted/relative/columns.go",
 		old: "{d.Header, d.Relation}", new: "{d.Header}", packages: sentsetTests,
 	},
 	{
-		name: "a proof that ignores parts covers every network", file: "internal/spec/extent/extent.go",
+		name: "a proof that ignores parts covers every network", file: "internal/proof/trusted/extent/extent.go",
 		old: " && !a.IgnoresParts {", new: " {", packages: timedPartTests,
 	},
 	{

@@ -1,7 +1,7 @@
 package mutation
 
 const (
-	claimWords = "internal/spec/claim/words.go"
+	claimWords = "internal/decide/claim/words.go"
 	// Only the default sample of the law runs, because a script with the same sentence would hide its gaps.
 	theoremLaw = "./cmd/molly -run TestLawVerdictIsTheTheorem$/boundaries"
 )
@@ -25,13 +25,13 @@ var wording = []mutant{
 		old: `if spec.Lossy != "" {`, new: "if false {", packages: theoremLaw,
 	},
 	{
-		name: "a lens drops its conditions", file: "lsp/verifier.go",
+		name: "a lens drops its conditions", file: "internal/front/lsp/verifier.go",
 		old:      `"✓ " + q.Choice.Claim().Short(), nil`,
 		new:      `strings.Split("✓ "+q.Choice.Claim().Short(), ", without")[0], nil`,
 		packages: theoremLaw,
 	},
 	{
-		name: "the command of a scope drops its roles", file: "export/text/summary.go",
+		name: "the command of a scope drops its roles", file: "internal/output/text/summary.go",
 		old: "s = s.withRoles(part.Roles)", new: "", packages: theoremLaw,
 	},
 }

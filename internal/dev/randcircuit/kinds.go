@@ -3,7 +3,7 @@ package randcircuit
 import (
 	"math/rand/v2"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

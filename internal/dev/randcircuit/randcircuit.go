@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 )
 

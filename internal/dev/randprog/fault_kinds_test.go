@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/dev/volume"
 )

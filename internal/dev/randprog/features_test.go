@@ -3,7 +3,7 @@ package randprog
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // features returns the language features that a program uses.

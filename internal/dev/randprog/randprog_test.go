@@ -8,8 +8,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"

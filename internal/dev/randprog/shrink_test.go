@@ -3,8 +3,8 @@ package randprog
 import (
 	"testing"
 
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 )
 

@@ -5,9 +5,9 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"molly/datalog"
-	"molly/datalog/naive"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 )
 

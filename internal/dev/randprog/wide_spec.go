@@ -5,8 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/failure"
 )
 

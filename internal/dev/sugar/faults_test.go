@@ -10,8 +10,8 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 	"molly/dedalus/syntax"
 	"molly/eval"
 	"molly/failure"

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 	"molly/internal/dev/tier"
 )

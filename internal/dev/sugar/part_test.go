@@ -9,14 +9,14 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog/naive"
+	"molly/dedalus/datalog/naive"
 	"molly/dedalus/syntax"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
-	"molly/verify/certify"
 	"molly/verify/prove"
 )
 

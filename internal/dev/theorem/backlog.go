@@ -1,6 +1,6 @@
 package theorem
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // The patience of a program counts the steps of its protocol, and a step usually takes one round. But on a
 // reliable network a queue keeps every copy of a message. If copies arrive faster than the node handles them,

@@ -2,7 +2,7 @@ package theorem
 
 import "molly/failure"
 
-// These types have the keys of docs/json.md that the law reads. They are not those of export/wire,
+// These types have the keys of docs/json.md that the law reads. They are not those of internal/output/wire,
 // so that a key that disappears weakens the counts of the law instead of its source.
 
 const (

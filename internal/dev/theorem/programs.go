@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/dev/laws"
 	"molly/internal/dev/randprog"

@@ -6,11 +6,11 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/random"
+	"molly/internal/runs/random"
 	"molly/verify"
 )
 

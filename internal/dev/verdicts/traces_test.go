@@ -10,7 +10,7 @@ import (
 	"molly"
 	"molly/internal/base/worktrace"
 	"molly/internal/dev/volume"
-	"molly/internal/front/render/searches"
+	"molly/internal/output/searches"
 )
 
 // tracedSpecs together give each search a turn, and show each way in which the turns end. The quick ones

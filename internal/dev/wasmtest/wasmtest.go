@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"molly/internal/live/wasm"
+	"molly/internal/code/live/wasm"
 )
 
 // A Step is a statement of a module.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"

@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/lazy"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/lazy"
 )
 

@@ -3,7 +3,7 @@ package facts
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Filter is a premise of a count that excludes some tuples of the counted relation.

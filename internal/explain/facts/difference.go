@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 )
 

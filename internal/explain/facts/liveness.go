@@ -3,7 +3,7 @@ package facts
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Liveness has the columns whose values can affect what some rules derive for some relations.

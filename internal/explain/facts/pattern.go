@@ -3,7 +3,7 @@ package facts
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Agree reports whether some tuple matches the arguments of both patterns.

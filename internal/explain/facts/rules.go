@@ -3,7 +3,7 @@ package facts
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // HasRule reports whether a rule of another program is in this one too.

@@ -3,7 +3,7 @@ package facts
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Set holds tuples and patterns without their times. The zero value is empty.

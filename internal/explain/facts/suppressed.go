@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 )
 

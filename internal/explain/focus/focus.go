@@ -4,7 +4,7 @@ package focus
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/provenance"
 	"molly/verify"
 )

@@ -3,8 +3,8 @@ package linear
 import (
 	"slices"
 
-	"molly/datalog"
-	"molly/datalog/naive"
+	"molly/dedalus/datalog"
+	"molly/dedalus/datalog/naive"
 )
 
 // maxConfigurations limits one search for an order.

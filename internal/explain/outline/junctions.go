@@ -3,7 +3,7 @@ package outline
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/explain/story"
 )
 

@@ -43,7 +43,7 @@ func TestBundledFlaws(t *testing.T) {
 // Each way to select a step finds the one that gives a flaw away.
 func TestSelection(t *testing.T) {
 	tier.Slow(t, "runs large specs")
-	known := flaws.Read(t, "../../guided/testdata")
+	known := flaws.Read(t, "../../runs/guided/testdata")
 	for _, c := range []struct{ rule, flaw, want string }{
 		{"carrier", "multipaxos-1", "vote(slot 1): B=3, x; on accept(B=3, slot 1, x) from a"},
 		{"erasure", "multipaxos-3", "goes down until 5; forgets promised: 5"},

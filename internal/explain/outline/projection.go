@@ -3,7 +3,7 @@ package outline
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/linear"

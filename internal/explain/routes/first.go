@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/internal/explain/support"
 )
 

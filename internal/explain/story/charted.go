@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/explain/facts"
 )
 

@@ -3,7 +3,7 @@ package story
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/explain/facts"
 )

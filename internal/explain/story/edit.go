@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/lazy"
 	"molly/internal/explain/facts"

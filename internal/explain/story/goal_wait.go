@@ -1,6 +1,6 @@
 package story
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // EndedWait returns the tuple whose end a goal observes, in the last round in which it holds, and whether
 // the goal is of that kind. See [datalog.Program.WithEndedWaits].

@@ -1,7 +1,7 @@
 package story
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/facts"

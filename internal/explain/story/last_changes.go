@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/waits"
 )

@@ -3,7 +3,7 @@ package story
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // copied returns the message whose values a Gain only stores, or nil. The arrow already shows those.

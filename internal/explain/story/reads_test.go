@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // minRetries is the number of ignored messages that shows that retrying does not help.

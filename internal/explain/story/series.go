@@ -3,7 +3,7 @@ package story
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // foldCounting folds the steps of a line whose numbers change. A label has only the first numbers and a count,

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/dev/runs"
 	"molly/internal/explain/story"

@@ -3,7 +3,7 @@ package story
 import (
 	"math/big"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/explain/facts"
 )
 

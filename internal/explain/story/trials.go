@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"

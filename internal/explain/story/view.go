@@ -3,7 +3,7 @@ package story
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Context returns the context of the story. Once it ends, new steps lack their premises.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"

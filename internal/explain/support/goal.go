@@ -7,9 +7,9 @@ import (
 	"errors"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 )
 
 // Goal is a conjunction of patterns. A pattern with time 0 may hold at any time.

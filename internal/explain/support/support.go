@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"

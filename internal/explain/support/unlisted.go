@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 )

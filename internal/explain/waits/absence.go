@@ -4,12 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
-	"molly/internal/spec/waiver"
+	"molly/internal/explain/waiver"
 )
 
 const (

@@ -3,10 +3,10 @@ package waits
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
-	"molly/internal/spec/waiver"
+	"molly/internal/explain/waiver"
 )
 
 // guard is a premise of the source that alone fails in some rule instances of the last turn.

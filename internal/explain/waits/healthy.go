@@ -3,7 +3,7 @@ package waits
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
 )

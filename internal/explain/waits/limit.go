@@ -1,11 +1,11 @@
 package waits
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
+	"molly/internal/explain/waiver"
 	"molly/internal/spec/counter"
-	"molly/internal/spec/waiver"
 )
 
 // Limit is a guard that stops a counter in a stuck run. With a higher limit, the wait ends.

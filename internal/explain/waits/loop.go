@@ -3,7 +3,7 @@ package waits
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/explain/facts"
 	"molly/internal/spec/obligation"

@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/explain/facts"
-	"molly/internal/spec/waiver"
+	"molly/internal/explain/waiver"
 )
 
 // maxDeliveries limits the messages of one relation that are tested.

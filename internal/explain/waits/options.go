@@ -3,8 +3,8 @@ package waits
 import (
 	"slices"
 
-	"molly/datalog"
-	"molly/internal/spec/waiver"
+	"molly/dedalus/datalog"
+	"molly/internal/explain/waiver"
 )
 
 // options returns the candidates that take an option which some attempts pass over.

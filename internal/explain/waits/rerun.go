@@ -5,13 +5,13 @@ import (
 	"slices"
 	"sync"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
+	"molly/internal/explain/waiver"
 	"molly/internal/spec/obligation"
-	"molly/internal/spec/waiver"
 )
 
 const (

@@ -1,7 +1,7 @@
 package waits
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"

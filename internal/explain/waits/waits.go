@@ -23,10 +23,10 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
-	"molly/internal/spec/waiver"
+	"molly/internal/explain/waiver"
 )
 
 // Test is the evidence for a wait.

@@ -3,7 +3,7 @@ package wording
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/explain/facts"
 )
 

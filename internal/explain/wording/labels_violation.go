@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"

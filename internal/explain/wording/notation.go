@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
 	"molly/internal/explain/facts"

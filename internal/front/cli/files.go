@@ -13,10 +13,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"molly/export/junit"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/shell"
 	"molly/internal/front/flagvalue"
+	"molly/internal/output/junit"
 	"molly/viz/format"
 )
 

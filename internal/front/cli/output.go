@@ -5,12 +5,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/export/github"
 	"molly/internal/base/numeral"
 	"molly/internal/front/flagvalue"
-	"molly/internal/front/render/sariflog"
+	"molly/internal/output/sariflog"
 )
 
 // Format is an output format.

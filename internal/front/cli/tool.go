@@ -12,8 +12,8 @@ import (
 
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
-	"molly/internal/front/render/sariflog"
 	"molly/internal/front/terminal"
+	"molly/internal/output/sariflog"
 )
 
 // Tool is one invocation of a program.

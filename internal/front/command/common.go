@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/internal/base/shell"
+	"molly/internal/code/process"
 	"molly/node"
 	"molly/node/predicate"
-	"molly/node/process"
 )
 
 // Common holds the flags that apply to every target.

@@ -9,8 +9,8 @@ import (
 
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
-	"molly/internal/front/render/nodejson"
 	"molly/internal/front/usage"
+	"molly/internal/output/nodejson"
 )
 
 func (s *Set) exploreCommand() *cobra.Command {

@@ -7,7 +7,7 @@ import (
 
 	"molly/explore"
 	"molly/internal/base/numeral"
-	"molly/internal/front/render/nodetext"
+	"molly/internal/output/nodetext"
 )
 
 // Text writes the verdict, the bounds and the coverage.

@@ -10,10 +10,10 @@ import (
 
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
-	"molly/internal/front/render/nodejson"
-	"molly/internal/front/render/nodetext"
-	"molly/internal/front/render/sariflog"
 	"molly/internal/front/usage"
+	"molly/internal/output/nodejson"
+	"molly/internal/output/nodetext"
+	"molly/internal/output/sariflog"
 	"molly/node/trace"
 )
 

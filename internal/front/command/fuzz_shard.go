@@ -7,7 +7,7 @@ import (
 	"errors"
 	"time"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/explore/fuzz"
 	"molly/internal/front/shardfile"
 	"molly/node"

@@ -13,7 +13,7 @@ import (
 	"molly/explore/fuzz"
 	"molly/internal/base/numeral"
 	"molly/internal/base/shell"
-	"molly/internal/front/render/nodetext"
+	"molly/internal/output/nodetext"
 	"molly/node"
 )
 

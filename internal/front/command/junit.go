@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"molly/explore/replay"
-	"molly/export/junit"
-	"molly/export/junit/traces"
+	"molly/internal/output/junit"
+	"molly/internal/output/junit/traces"
 )
 
 // writable checks, before any work is done, that the file named by a flag can be written.

@@ -14,9 +14,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/explore/replay"
-	"molly/export/steps"
 	"molly/internal/front/cli"
-	"molly/internal/front/render/nodejson"
+	"molly/internal/output/nodejson"
+	"molly/internal/output/steps"
 	"molly/node"
 	"molly/node/trace"
 	"molly/viz"

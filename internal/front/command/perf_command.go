@@ -12,9 +12,9 @@ import (
 	"molly/explore/perf"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
-	"molly/internal/front/render/nodejson"
-	"molly/internal/front/render/perfview"
 	"molly/internal/front/usage"
+	"molly/internal/output/nodejson"
+	"molly/internal/output/perfview"
 )
 
 func (s *Set) perfCommand() *cobra.Command {

@@ -14,7 +14,7 @@ import (
 	"molly/explore/perf"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/shell"
-	"molly/internal/front/render/perfview"
+	"molly/internal/output/perfview"
 	"molly/viz/format"
 	"molly/viz/scene"
 	"molly/viz/svg"

@@ -14,9 +14,9 @@ import (
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
-	"molly/internal/front/render/perfview"
 	"molly/internal/front/shardfile"
 	"molly/internal/front/usage"
+	"molly/internal/output/perfview"
 )
 
 type perfFlags struct {

@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"molly/explore/perf"
-	"molly/internal/front/render/perfview"
 	"molly/internal/front/shardfile"
+	"molly/internal/output/perfview"
 	"molly/node"
 	"molly/node/trace"
 )

@@ -11,11 +11,11 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/explore/replay"
-	"molly/export/junit"
-	"molly/export/junit/traces"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/shard"
 	"molly/internal/front/cli"
+	"molly/internal/output/junit"
+	"molly/internal/output/junit/traces"
 )
 
 // Replay replays saved traces as regression tests.

@@ -12,9 +12,9 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
-	"molly/internal/front/render/nodejson"
-	"molly/internal/front/render/nodetext"
-	"molly/internal/front/render/sariflog"
+	"molly/internal/output/nodejson"
+	"molly/internal/output/nodetext"
+	"molly/internal/output/sariflog"
 )
 
 func (s *Set) replayCommand() *cobra.Command {

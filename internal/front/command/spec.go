@@ -7,7 +7,7 @@ import (
 	"fmt"
 
 	"molly/explore/fuzz"
-	"molly/internal/conform"
+	"molly/internal/code/conform"
 	"molly/node"
 )
 

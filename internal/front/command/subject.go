@@ -8,9 +8,9 @@ import (
 	"io"
 	"net"
 
-	"molly/debug"
 	"molly/explore/fuzz"
 	"molly/internal/front/cli"
+	"molly/internal/front/debug"
 	"molly/node"
 	"molly/node/script"
 	"molly/node/session"

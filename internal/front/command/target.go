@@ -8,11 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/explore/replay"
 	"molly/internal/base/numeral"
-	"molly/internal/conform"
+	"molly/internal/code/conform"
 	"molly/node"
 	"molly/node/trace"
 )

@@ -8,14 +8,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/export/steps"
 	"molly/internal/base/numeral"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
-	"molly/internal/front/render/nodejson"
-	"molly/internal/front/render/nodetext"
 	"molly/internal/front/usage"
+	"molly/internal/output/nodejson"
+	"molly/internal/output/nodetext"
+	"molly/internal/output/steps"
 	"molly/node"
 	"molly/node/trace"
 	"molly/viz"

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/intlist"
 	"molly/internal/base/numeral"
 	"molly/internal/base/setting"

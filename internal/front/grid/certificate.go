@@ -11,11 +11,11 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/textfile"
+	"molly/internal/proof/trusted/certify"
 	"molly/internal/spec/roles"
-	"molly/verify/certify"
 	"molly/verify/prove"
 )
 

@@ -14,9 +14,9 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/internal/front/render/summary"
-	"molly/internal/spec/claim"
-	"molly/internal/spec/idle"
+	"molly/internal/decide/claim"
+	"molly/internal/decide/idle"
+	"molly/internal/output/summary"
 	"molly/internal/spec/roles"
 	"molly/verify/prove"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/spec/claim"
+	"molly/internal/decide/claim"
 )
 
 // with returns the points and the claims of the cells with one of some verdicts.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/front/render/summary"
+	"molly/internal/output/summary"
 )
 
 // notes are the conditions below a table. Each is stated once: in a row of its topic if all passes have it, and

@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/internal/base/latex"
 	"molly/internal/decide"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 )
 
 // matrix returns the header and the rows. marks has a suffix for each cell.

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"molly/export/text"
 	"molly/failure"
 	"molly/internal/decide"
+	"molly/internal/output/text"
 	"molly/verify"
 )
 

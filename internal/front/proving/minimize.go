@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"molly/export/text"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
@@ -12,6 +11,7 @@ import (
 	"molly/internal/explain/focus"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
+	"molly/internal/output/text"
 	"molly/verify"
 )
 

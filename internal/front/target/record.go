@@ -10,9 +10,9 @@ import (
 
 	"molly"
 	"molly/failure"
+	"molly/internal/code/dedalus"
 	"molly/internal/front/command"
 	"molly/node"
-	"molly/node/dedalus"
 	"molly/node/trace"
 )
 

@@ -14,16 +14,16 @@ import (
 	"strings"
 
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/explore/fuzz"
 	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
-	"molly/internal/doubt"
+	"molly/internal/code/dedalus"
+	"molly/internal/code/process"
+	"molly/internal/decide/doubt"
 	"molly/internal/front/command"
 	"molly/internal/legacy"
 	"molly/node"
-	"molly/node/dedalus"
-	"molly/node/process"
 )
 
 // Options selects and configures a target.

@@ -15,7 +15,7 @@ func TestAPassKeepsItsWholeBudget(t *testing.T) {
 	tier.Second(t, "large specs")
 	const effort = 2
 	for _, name := range []string{"multipaxos", "zab"} {
-		p, err := molly.Load(t.Context(), "../../guided/testdata/"+name+".ded")
+		p, err := molly.Load(t.Context(), "../../runs/guided/testdata/"+name+".ded")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,12 +1,12 @@
 package verification
 
 import (
-	"molly/datalog"
-	"molly/export/text"
-	"molly/export/wire"
+	"molly/dedalus/datalog"
 	"molly/internal/decide"
-	"molly/internal/spec/claim"
-	"molly/internal/tolerance"
+	"molly/internal/decide/claim"
+	"molly/internal/decide/tolerance"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 )
 
 // This file adds the claims to the JSON documents. Their commands need the files that the user has named.

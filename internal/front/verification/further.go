@@ -3,9 +3,9 @@ package verification
 import (
 	"context"
 
-	"molly/export/text"
 	"molly/internal/decide"
-	"molly/internal/tolerance"
+	"molly/internal/decide/tolerance"
+	"molly/internal/output/text"
 	"molly/verify"
 )
 

@@ -12,14 +12,14 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/export/text"
-	"molly/export/wire"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/summary"
-	"molly/internal/spec/claim"
+	"molly/internal/decide/claim"
+	"molly/internal/output/summary"
+	"molly/internal/output/text"
+	"molly/internal/output/wire"
 	"molly/internal/spec/counter"
 	"molly/verify"
 )

@@ -7,7 +7,7 @@ package clause
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -3,7 +3,7 @@ package clause
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Forbidding returns a program with the same runs, whose only property is that the bodies of some rules never hold.

@@ -1,7 +1,7 @@
 // Package clock finds how rules depend on the current time.
 package clock
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // Variable returns the variable that a premise binds to the current time, if it is now(N, T).
 func Variable(p *datalog.Program, l datalog.Literal) (_ datalog.VarID, found bool) {

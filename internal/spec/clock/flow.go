@@ -3,7 +3,7 @@ package clock
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // flow follows constants and readings of the clock through the rules. It ignores negation and the

@@ -1,6 +1,6 @@
 package clock
 
-import "molly/datalog"
+import "molly/dedalus/datalog"
 
 // Forever is later than the end of any run.
 const Forever = 1 << 30

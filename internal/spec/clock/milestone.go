@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Milestone is a time that a run must reach to show some behavior of a program.

@@ -1,7 +1,7 @@
 package clock
 
 import (
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // LastNamed returns the latest constant time in a program.

@@ -3,7 +3,7 @@ package clock
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Column is a column of a relation.

@@ -3,7 +3,7 @@ package clock
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Timeouts returns the numbers of rounds for which the rules of a program wait, in increasing order. They come

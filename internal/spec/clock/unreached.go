@@ -3,7 +3,7 @@ package clock
 import (
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Unreached describes an event of a program that no run with some EOT can reach, or returns "". The text continues

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // value is an integer that depends at most on the time at which the clock was read.

@@ -10,7 +10,7 @@ import (
 	"math"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/spec/clause"
 )
 

@@ -46,7 +46,7 @@ func TestFindInProtocols(t *testing.T) {
 		"raft":       {"38: T in T + 1", "56: I in I + 1"},
 		"multipaxos": {"29: B in (B / K + 1) * K + I", "65: S in S + 1"},
 	} {
-		text, err := os.ReadFile("../../guided/testdata/" + name + ".ded")
+		text, err := os.ReadFile("../../runs/guided/testdata/" + name + ".ded")
 		if err != nil {
 			t.Fatal(err)
 		}

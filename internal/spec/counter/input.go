@@ -3,7 +3,7 @@ package counter
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // RaisedByInput reports whether some counter increases only in rounds with an optional input, a declared

@@ -5,7 +5,7 @@ import (
 	"iter"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Limits describes what can stop the counters of a program: each named constant that the protocol

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Sequence is a kind of growing number that nodes exchange, such as terms or log indexes. Either

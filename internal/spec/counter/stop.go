@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Stop is the constant at which the guards of a program stop a [Sequence].

@@ -5,7 +5,7 @@ package linear
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 )
 

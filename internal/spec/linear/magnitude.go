@@ -3,7 +3,7 @@ package linear
 import (
 	"math"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // LastRound bounds the times that a run is assumed to reach.

@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/spec/clock"

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/runs"
 	"molly/internal/dev/volume"

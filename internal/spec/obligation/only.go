@@ -3,7 +3,7 @@ package obligation
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Only returns a program whose runs meet one obligation exactly when those of p do, but may lack the others. If

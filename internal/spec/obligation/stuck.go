@@ -3,9 +3,9 @@ package obligation
 import (
 	"context"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/internal/spec/steady"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 )

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/spec/obstacle"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -3,7 +3,7 @@ package roles
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
 )
 

@@ -3,8 +3,8 @@ package roles
 import (
 	"slices"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/spec/clause"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/internal/base/intlist"
 	"molly/internal/base/numeral"
 )

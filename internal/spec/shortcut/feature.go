@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 )
 

@@ -3,7 +3,7 @@ package steady
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // A comparison is a pair of integer terms whose meeting can change the result of a rule. Besides

@@ -3,7 +3,7 @@ package steady
 import (
 	"context"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 )
 
 // Loop is like [Runs.Cycle] but, if no state repeats, ignores the columns that grow. It then returns

@@ -6,7 +6,7 @@ import (
 	"hash/fnv"
 	"maps"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/spec/clock"
 )

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"testing"
 
-	"molly/circuit"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/hazard"
 	"molly/internal/dev/randprog"
 	"molly/provenance"

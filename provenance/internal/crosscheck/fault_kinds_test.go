@@ -7,11 +7,11 @@ import (
 	"slices"
 	"testing"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/export/wire"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/output/wire"
 	"molly/provenance"
 )
 

@@ -13,12 +13,12 @@ import (
 	"testing"
 
 	"molly/eval"
-	"molly/export/wire"
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/cause"
 	"molly/internal/explain/waits"
+	"molly/internal/output/wire"
 	"molly/provenance"
 	"molly/verify"
 )

@@ -6,8 +6,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"molly/circuit"
 	"molly/eval"
+	"molly/eval/circuit"
 	"molly/eval/satsweep"
 	"molly/failure"
 	"molly/hazard"

@@ -15,7 +15,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"molly/circuit"
+	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/meter"

@@ -5,8 +5,8 @@ import (
 	"context"
 	"errors"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"

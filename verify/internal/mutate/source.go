@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 )
 

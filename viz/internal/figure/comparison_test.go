@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"molly"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/dev/tier"
 	"molly/internal/explain/story"
 	"molly/viz/internal/figure"

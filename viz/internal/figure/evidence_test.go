@@ -148,7 +148,7 @@ func TestLineageOfCooperativeTermination(t *testing.T) {
 // This is figure 8 of the Raft paper. Server b only takes part in the quorums.
 func TestFiguresOfRaftHaveQuorumsButNoStaleReplies(t *testing.T) {
 	tier.Slow(t, "explains a long run of Raft")
-	p := must(molly.Sources{Define: []string{"Bug=1"}}.Load(t.Context(), "../../../internal/guided/testdata/raft.ded"))
+	p := must(molly.Sources{Define: []string{"Bug=1"}}.Load(t.Context(), "../../../internal/runs/guided/testdata/raft.ded"))
 	var inputs []molly.Fault
 	for _, text := range []string{
 		`input=a chooses timeout("a")@1`, `input=c chooses timeout("c")@4`,

@@ -3,7 +3,7 @@ package figure
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/explain/story"
 	"molly/viz/internal/chart"

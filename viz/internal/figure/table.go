@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/internal/explain/outline"
 	"molly/internal/explain/story"
 	"molly/viz/internal/caption"

@@ -2,7 +2,7 @@ package linearizable
 
 import (
 	"maps"
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 	"slices"

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 )
 

@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 	"molly/failure"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/build"
 	"molly/dedalus/internal/unit"

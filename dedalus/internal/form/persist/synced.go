@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 	"molly/dedalus/syntax"

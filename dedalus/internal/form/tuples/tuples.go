@@ -4,7 +4,7 @@ package tuples
 import (
 	"slices"
 
-	"molly/datalog"
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 )

@@ -12,8 +12,8 @@ import (
 	"fmt"
 	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/protocols"
 )
 

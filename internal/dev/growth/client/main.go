@@ -16,7 +16,7 @@ import (
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"molly/playground/engine"
+	"molly/internal/front/playground/engine"
 )
 
 const file = "s.ded"

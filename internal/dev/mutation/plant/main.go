@@ -26,8 +26,8 @@ import (
 )
 
 var defaultPackages = []string{
-	"verify/symmetry", "verify/certify", "verify", "eval/...", "hazard/...",
-	"sweep", "provenance", "circuit/bdd", "verify/expect", "export/asp", "viz/...",
+	"verify/symmetry", "internal/proof/trusted/certify", "verify", "eval/...", "hazard/...",
+	"sweep", "provenance", "eval/circuit/bdd", "verify/expect", "internal/output/asp", "viz/...",
 }
 
 type options struct {

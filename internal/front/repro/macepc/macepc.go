@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"molly/explore/perf"
-	"molly/internal/front/render/perfview"
 	"molly/internal/front/repro"
 	"molly/internal/front/target"
+	"molly/internal/output/perfview"
 	"molly/node/sample/pastry"
 	"molly/viz/scene"
 )

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"molly/internal/live"
-	"molly/internal/live/openflow"
-	"molly/internal/live/openflow/ofp"
+	"molly/internal/code/live"
+	"molly/internal/code/live/openflow"
+	"molly/internal/code/live/openflow/ofp"
 )
 
 // A bug is a defect that the controller can be built with.

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"molly/internal/live/openflow"
-	"molly/internal/live/openflow/ofp"
+	"molly/internal/code/live/openflow"
+	"molly/internal/code/live/openflow/ofp"
 )
 
 const routePriority = 100

@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
+	"molly/internal/code/live"
+	"molly/internal/code/live/search"
+	"molly/internal/code/live/workload"
 	"molly/internal/front/repro"
-	"molly/internal/live"
-	"molly/internal/live/search"
-	"molly/internal/live/workload"
 )
 
 type experiment struct {

@@ -8,7 +8,7 @@ import (
 
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/live/view"
+	"molly/internal/output/liveview"
 )
 
 func TestCorrectControllerPasses(t *testing.T) {

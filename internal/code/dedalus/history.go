@@ -1,0 +1,211 @@
+package dedalus
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/dedalus/datalog"
+	"molly/eval"
+	"molly/node"
+	"molly/provenance"
+)
+
+// History records the inputs of each step of each node, for explanations. It is built by replaying
+// the execution, so normal runs need not store them.
+type History struct {
+	target *target
+	names  []string // of the nodes, and "" for the observer
+	events []*node.Event
+	steps  [][]*step // by node, in the order of their local times
+	sent   map[node.ID]*sending
+
+	observed       []bool // see [datalog.Program.Observed]
+	observedEvents int    // the number of events that precede the observer's last step
+}
+
+// step is a local step of a node.
+type step struct {
+	node   int
+	event  int // the index of its tick event
+	begins eval.State
+	silent bool // the node has crashed in the sense of [Silence]
+	inbox  []entry
+	facts  []datalog.Fact // computed on demand
+	fired  []eval.StepFiring
+}
+
+// entry is a message in an inbox.
+type entry struct {
+	eval.Message
+	item  *node.Item
+	event int // the index of its delivery event
+}
+
+// sending records the fate of a message.
+type sending struct {
+	item      *node.Item
+	by        *step // nil for a duplicated or edited message
+	from      node.ID
+	delivered *step // the step that consumed it or will
+	event     int   // the index of its delivery or drop; -1 if pending
+	dropped   bool
+}
+
+// NewHistory builds the history of a world whose system comes from this package.
+func NewHistory(w *node.World) (*History, error) {
+	if len(w.System.Nodes) == 0 {
+		return nil, errors.New("the system has no nodes")
+	}
+	first, ok := w.Node(0).(*Node)
+	if !ok {
+		return nil, fmt.Errorf("%s has no lineage: it is not a Dedalus program", w.System.Name)
+	}
+	names := append(slices.Clip(w.System.Nodes), "")
+	h := &History{
+		target: first.target, names: names, events: w.Events(), steps: make([][]*step, len(names)), sent: map[node.ID]*sending{},
+		observed: first.target.program.Observed(),
+	}
+	system := *w.System
+	system.Oracle = nil
+	again := node.NewWorld(&system)
+	defer again.Close()
+	waiting := make([][]entry, len(h.names)) // by node: its inbox
+	for _, e := range h.events {
+		var s *step
+		switch e.Kind {
+		case node.Fire:
+			n := Of(again, e.Node)
+			s = &step{node: e.Node, event: e.Index, begins: n.next, silent: n.Silenced(), inbox: waiting[e.Node]}
+			for _, x := range s.inbox {
+				h.sent[x.item.ID].delivered = s
+			}
+			waiting[e.Node] = nil
+		case node.Crash, node.SetState:
+			waiting[e.Action.Node] = nil
+		}
+		if _, err := again.Do(e.Action); err != nil {
+			return nil, fmt.Errorf("cannot replay event %d: %w", e.Index, err)
+		}
+		if s != nil && Of(again, e.Node).next.Time == s.begins.Time+1 {
+			h.steps[e.Node] = append(h.steps[e.Node], s)
+		}
+		for _, it := range e.Sent {
+			x := &sending{item: it, by: s, event: -1}
+			if e.Item != nil && s == nil {
+				x.from = e.Item.ID
+			}
+			h.sent[it.ID] = x
+		}
+		switch e.Kind {
+		case node.Deliver:
+			inbox := Of(again, e.Node).inbox
+			for _, m := range inbox[len(inbox)-1-len(e.Item.Body.(Tuple).parts):] {
+				waiting[e.Node] = append(waiting[e.Node], entry{m, e.Item, e.Index})
+			}
+			h.sent[e.Item.ID].event = e.Index
+		case node.Drop:
+			h.sent[e.Item.ID].event, h.sent[e.Item.ID].dropped = e.Index, true
+		case node.SetState:
+			for _, m := range Of(again, e.Node).inbox {
+				it := &node.Item{ID: e.ID, From: e.Node, To: e.Node, Type: h.target.messageType(m.Relation)}
+				if h.sent[it.ID] == nil {
+					h.sent[it.ID] = &sending{item: it, event: e.Index}
+				}
+				waiting[e.Node] = append(waiting[e.Node], entry{m, it, e.Index})
+			}
+		}
+	}
+	return h, nil
+}
+
+// at returns the step of a node at a local time, or nil.
+func (h *History) at(n, time int) *step {
+	i, ok := slices.BinarySearchFunc(h.steps[n], time, func(s *step, t int) int { return s.begins.Time - t })
+	if !ok {
+		return nil
+	}
+	return h.steps[n][i]
+}
+
+// open computes a step's facts and firings.
+func (h *History) open(s *step) error {
+	if s.facts != nil || s.node == h.observer() {
+		return nil
+	}
+	return h.target.with(func(stepper *eval.Stepper) error {
+		var inbox []eval.Message
+		for _, x := range s.inbox {
+			inbox = append(inbox, x.Message)
+		}
+		done, err := stepper.Step(context.Background(), h.names[s.node], s.begins, inbox, nil)
+		if err != nil {
+			return err
+		}
+		s.facts, s.fired = done.Facts(), done.Firings()
+		return nil
+	})
+}
+
+// has reports whether a tuple holds at a step.
+func (s *step) has(f datalog.Fact) bool {
+	return slices.ContainsFunc(s.facts, func(g datalog.Fact) bool { return same(f, g) })
+}
+
+// same reports whether two facts have the same relation and tuple.
+func same(f, g datalog.Fact) bool {
+	return f.Relation == g.Relation && datalog.CompareTuples(f.Args, g.Args) == 0
+}
+
+// Firings are the rules that fired in a node's step at a local time.
+func (h *History) Firings(n, time int) ([]Firing, error) {
+	s := h.at(n, time)
+	if s == nil {
+		return nil, fmt.Errorf("%s took no step at time %d", h.names[n], time)
+	}
+	if err := h.open(s); err != nil {
+		return nil, err
+	}
+	p := h.target.program
+	var list []Firing
+	for _, f := range s.fired {
+		rule := p.Rule(f.Rule)
+		x := Firing{Rule: p.SourceRule(rule), Place: rule.Origin().Short(), Head: h.tuple(f.Head), Then: "now"}
+		switch rule.Timing {
+		case datalog.Inductive:
+			x.Then = "next"
+		case datalog.Asynchronous:
+			x.Then = "sent to " + f.Head.Args[0].Text()
+		}
+		for _, premise := range f.Premises {
+			x.Premises = append(x.Premises, h.tuple(premise))
+		}
+		list = append(list, x)
+	}
+	return list, nil
+}
+
+// tuple writes a tuple or pattern. A tuple of a helper relation is described in the source's terms.
+func (h *History) tuple(f datalog.Fact) string {
+	subject, predicate := provenance.Phrase(h.target.program, f, true)
+	return strings.TrimSpace(subject + " " + predicate)
+}
+
+// claim returns the tuple to show for a fact, and the statement that it holds or does not.
+func (h *History) claim(f datalog.Fact, holds bool) (tuple, text string) {
+	tuple, predicate := provenance.Phrase(h.target.program, f, holds)
+	switch {
+	case predicate != "":
+		return tuple, tuple + " " + predicate
+	case holds:
+		return tuple, tuple + " holds"
+	}
+	return tuple, "no " + tuple
+}
+
+// reasonKey identifies the explanation of a tuple or pattern at a step.
+func reasonKey(kind Kind, s *step, f datalog.Fact) string {
+	return fmt.Sprint(kind, s.event, s.begins.Time, f.Relation, datalog.FormatArgs(f.Args))
+}

@@ -1,0 +1,263 @@
+package tolerance
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/internal/base/numeral"
+	"molly/internal/decide"
+	"molly/internal/decide/claim"
+	"molly/internal/explain/focus"
+	"molly/internal/spec/counter"
+	"molly/internal/spec/roles"
+)
+
+// Introduction returns sentences that describe the own model and the classes of the invariants.
+func (r *Result) Introduction() []string {
+	list := []string{fmt.Sprintf("The spec's own failure model is %v, with nodes %s.",
+		roles.WithRanges(r.Spec), roles.List(r.Nodes))}
+	if r.Spec.EFF <= 1 && r.Own().Spec.More() != r.Spec.More() {
+		list = append(list, "That EFF leaves no time for message faults, restarts or pauses, unless a row names them.")
+	}
+	switch {
+	case r.Own().Verdict != Breaks:
+		list = append(list, "Each row adds one assumption to it.")
+	case decide.DeclaresFaults(r.Program):
+		list = append(list, "The spec fails under it, so each other row allows only its own faults and those of fault rules.")
+	default:
+		list = append(list, "The spec fails under it, so each other row allows only the faults that it names.")
+	}
+	if len(r.Safety) > 0 {
+		list = append(list, "Safety: "+quoted(r.Safety)+".")
+	}
+	if len(r.Progress) > 0 {
+		list = append(list, "Progress: "+quoted(r.Progress)+".")
+	}
+	if r.Program.JudgesPersistence() {
+		list = append(list, "Progress: the default invariant, that persistent tuples of the failure-free run hold.")
+	}
+	if limits := counter.Limits(r.Program); limits != nil {
+		list = append(list, "No row covers larger limits than "+strings.Join(limits, ", ")+".")
+	}
+	return list
+}
+
+func quoted(names []string) string {
+	list := make([]string, len(names))
+	for i, name := range names {
+		list[i] = strconv.Quote(name)
+	}
+	return strings.Join(list, ", ")
+}
+
+// Describe returns the result of a row as a phrase that begins with its verdict.
+func (r *Result) Describe(row *Row) string {
+	o := row.Decisive()
+	if o == nil {
+		return string(row.Verdict) + ": " + row.Reason
+	}
+	if r.HasMistake && row.Verdict.Holds() {
+		return "inconclusive: no violation in the spec as written"
+	}
+	var text string
+	switch row.Verdict {
+	case Proved, Certified:
+		text = r.describePass(row)
+	case Breaks:
+		text = "breaks " + row.class(o) + r.describeCause(row)
+	default:
+		text = o.label() + ": " + o.Reason
+	}
+	if r.HasMistake {
+		return text
+	}
+	for _, other := range row.Outcomes() {
+		if other.ProvedWith != "" {
+			text += fmt.Sprintf("; %s is proved with %s", row.class(other), other.ProvedWith)
+		} else if other.label() != o.label() {
+			text += fmt.Sprintf("; %s is %s", row.class(other), other.label())
+		}
+	}
+	if row.ifRestarted() && !strings.Contains(text, claim.IfRestarted) {
+		text += ", " + claim.IfRestarted
+	}
+	if names := row.Vacuous(); names != nil {
+		text += "; VACUOUS: " + quoted(names)
+	}
+	if row.Idle != "" {
+		text += "; but " + row.Idle
+	}
+	return text
+}
+
+const sampledLabel = "sampled"
+
+// label returns the verdict as the table prints it.
+func (o *Outcome) label() string {
+	if o.Runs > 0 {
+		return sampledLabel
+	}
+	return string(o.Verdict)
+}
+
+// DescribeBreak returns a line on a row that breaks. It does not depend on the other rows.
+func DescribeBreak(row *Row) string {
+	o := row.Decisive()
+	return row.Name + " breaks " + row.class(o) + ": " + focus.First(row.program, o.Violated).Describe(row.program)
+}
+
+func (r *Row) ifRestarted() bool {
+	return slices.ContainsFunc(r.Outcomes(), func(o *Outcome) bool { return o.IfRestarted })
+}
+
+func (r *Row) class(o *Outcome) string {
+	if o == r.Safety {
+		return "safety"
+	}
+	return "progress"
+}
+
+// describeCause summarizes the scenario of a row that breaks.
+func (r *Result) describeCause(row *Row) string {
+	if first := r.FirstWithBreak(row); first != row {
+		return ", as in " + first.Name
+	}
+	if n := row.Decisive().Scenario.Size(); n > 0 {
+		return " with " + numeral.Count(n, "fault")
+	}
+	return " without faults"
+}
+
+// FirstWithBreak returns the first row in which the same scenario breaks the same class of
+// invariants on the same nodes. row must break.
+func (r *Result) FirstWithBreak(row *Row) *Row {
+	o := row.Decisive()
+	for i := range r.Rows {
+		other := &r.Rows[i]
+		if other.Verdict != Breaks || !slices.Equal(other.Nodes, row.Nodes) {
+			continue
+		}
+		if earlier := other.Decisive(); other.class(earlier) == row.class(o) && slices.Equal(earlier.Scenario, o.Scenario) {
+			return other
+		}
+	}
+	return row
+}
+
+// DescribeViolation returns sentences about the violation in a row that breaks.
+func (r *Result) DescribeViolation(row *Row) []string {
+	o := row.Decisive()
+	violation := focus.First(r.ProgramOf(row), o.Violated).Describe(r.ProgramOf(row))
+	if more := len(o.Violated) - 1; more > 0 {
+		violation += " (and " + numeral.Count(more, "more violation") + ")"
+	}
+	list := []string{"Violated: " + violation + "."}
+	switch {
+	case o.Permanent:
+		list = append(list, "A longer run does not help: no recovery time is enough.")
+	case o.Lasts > 0:
+		list = append(list, fmt.Sprintf("The violation is still there at time %d; it is not proved to be permanent.", o.Lasts))
+	}
+	if !o.Minimal {
+		list = append(list, "The scenario is not proved to be the smallest.")
+	}
+	if row.Hint != "" {
+		list = append(list, row.Hint)
+	}
+	return list
+}
+
+// Notes returns sentences that qualify the table.
+func (r *Result) Notes() (list []string) {
+	if r.Inconclusive != "" {
+		list = append(list, "Inconclusive: "+r.Inconclusive+".")
+	} else if r.Unproved(r.Own()) {
+		list = append(list, "Inconclusive: the spec's failure model has no proof. To accept a bounded result, set --eot and --eff.")
+	}
+	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.sampled() }) {
+		list = append(list, "The spec is too large for a bounded search of each row. "+
+			"A sampled row is not a pass; --effort adds runs.")
+	}
+	if r.EndsEarly {
+		list = append(list, fmt.Sprintf("verify reports a violation under %v, but only because the run ends too early.", r.Spec))
+	}
+	if names := r.Row(CombinedRow).Combines; names != nil {
+		list = append(list, "The last row combines "+strings.Join(names, ", ")+".")
+	}
+	if lost := factsLostInRestart(r.Program); lost != nil && r.Row(restartRow).Verdict.Holds() {
+		list = append(list, "A restart loses the initial facts of "+strings.Join(lost, ", ")+
+			", so a restarted node may take no further part.")
+	}
+	return slices.Concat(list, r.missingRows(), r.missingProofs())
+}
+
+// missingRows names the assumptions without a row that a row that holds rests on. The combination
+// covers a crash between sends if it has both crashes and loss.
+func (r *Result) missingRows() []string {
+	var kinds []string
+	for _, row := range r.Rows {
+		if !row.Verdict.Holds() || !slices.Equal(row.Nodes, r.Nodes) {
+			continue
+		}
+		if row.Name == CombinedRow && row.Spec.Crashes > 0 {
+			kinds = slices.DeleteFunc(kinds, func(kind string) bool { return kind == betweenSends })
+		}
+		kinds = append(kinds, withoutRow(r.Program, row.Spec, r.Nodes)...)
+	}
+	if len(kinds) == 0 {
+		return nil
+	}
+	slices.Sort(kinds)
+	return []string{"Not covered by the rows that hold: " + strings.Join(slices.Compact(kinds), ", ") + "; see molly help cookbook."}
+}
+
+// missingProofs explains why rows are certified instead of proved.
+func (r *Result) missingProofs() (list []string) {
+	var reasons []string
+	rows := map[string][]string{}
+	for _, row := range r.Rows {
+		for _, o := range row.Outcomes() {
+			if o.Verdict != Certified || slices.Contains(rows[o.Reason], row.Name) {
+				continue
+			}
+			if rows[o.Reason] == nil {
+				reasons = append(reasons, o.Reason)
+			}
+			rows[o.Reason] = append(rows[o.Reason], row.Name)
+		}
+	}
+	for _, reason := range reasons {
+		which := strings.Join(rows[reason], ", ")
+		if rows[reason][0] == OwnRow && r.Own().Verdict != Breaks {
+			which = "the own model, so none was tried for the other rows"
+		}
+		list = append(list, "No proof for "+which+": "+reason+".")
+	}
+	return list
+}
+
+// Word returns the result of a row as one word for a comparison. A final * means that every
+// crashed node must restart.
+func (r *Result) Word(row *Row) string {
+	switch {
+	case row.Verdict == NotApplicable:
+		return "n/a"
+	case row.Verdict == Breaks && row.Decisive() == row.Safety:
+		return "unsafe"
+	case row.Verdict == Breaks:
+		return "stalls"
+	case row.sampled() && row.ifRestarted():
+		return sampledLabel + "*"
+	case row.sampled():
+		return sampledLabel
+	case row.Verdict.Holds() && (r.Inconclusive != "" || row.Idle != ""):
+		return "inconclusive"
+	case row.Verdict.Holds() && r.allVacuous(row):
+		return "vacuous"
+	case row.Verdict.Holds() && row.ifRestarted():
+		return string(row.Verdict) + "*"
+	}
+	return string(row.Verdict)
+}

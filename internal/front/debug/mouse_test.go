@@ -1,0 +1,185 @@
+package debug
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"molly"
+	"molly/failure"
+	"molly/internal/code/dedalus"
+	"molly/internal/code/process"
+	"molly/node"
+	"molly/node/sample/raft"
+	"molly/node/session"
+	"molly/node/trace"
+)
+
+// laptop opens the page on a screen of 1280×720 pixels.
+func laptop(t *testing.T, url func() string) *tab {
+	t.Helper()
+	ctx := browser(t)
+	p := visit(t, ctx, url())
+	p.Do(chromedp.EmulateViewport(1280, 720))
+	return p
+}
+
+// click clicks at the screen position of an element, and waits for the page to show the result.
+func (p *tab) click(selector string) {
+	p.Helper()
+	p.ClickOn("document.querySelector(`" + selector + "`)")
+	p.Wait(`working === 0 && renewing === null`)
+}
+
+// greeters opens two Python nodes whose timers fail. edit replaces text in their source file.
+func greeters(t *testing.T) (_ *tab, edit func(oldAndNew ...string)) {
+	t.Helper()
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("python3 is not installed")
+	}
+	source, err := os.ReadFile("testdata/greeter.py")
+	if err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(t.TempDir(), "greeter.py")
+	edit = func(oldAndNew ...string) {
+		if err := os.WriteFile(file, []byte(strings.NewReplacer(oldAndNew...).Replace(string(source))), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	edit()
+	return laptop(t, func() string {
+		command := []string{"python3", file}
+		programs := []process.Program{{Name: "a", Command: command}, {Name: "b", Command: command}}
+		s, stop, err := process.System("greeter", programs, node.Any, process.Limits{Answer: time.Minute})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(stop)
+		x, err := session.New(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return serve(t, x, Options{Title: "greeter"})
+	}), edit
+}
+
+// After a fix, the page shows the new result of a step everywhere, and can restart the other nodes.
+func TestFixedHandler(t *testing.T) {
+	p, edit := greeters(t)
+	p.Wait(`$("node-1").innerText.includes("b runs version 1")`)
+	p.Expect(`$("nodes").innerText.includes("Edit")`, "false")
+	p.click(`#node-0 [data-action="Fire"]`)
+	p.Expect(`$("message").innerText.endsWith("KeyError: 'helo'") && $("message").scrollHeight <= $("message").clientHeight`, "true")
+	p.Picture("failed-handler")
+
+	edit(`["helo"]`, `["hello"]`, "VERSION = 1", "VERSION = 2")
+	p.click("#back")
+	p.Expect(`$("differs").hidden`, "true")
+	p.click(`#node-0 [data-action="Fire"]`)
+	p.Expect(`/^Step 2 has another result.*before.*KeyError.*now\s*none/s.test($("differs").innerText)`, "true")
+	p.click("#inspect")
+	p.Wait(`$("detail-body").innerText.includes("greeted")`)
+	p.Expect(`document.querySelectorAll("[aria-current] .broken, #diagram .bad, #detail .broken, #nodes .broken, #message.bad").length`, "0")
+	p.Expect(`document.querySelector("#node-1 .item .body:not(:empty)").innerText`, `"<b>Привет"`)
+	p.Picture("fixed-handler")
+
+	p.click("#differs button")
+	p.Wait(`$("node-1").innerText.includes("b runs version 2")`)
+	p.Expect(`[view.path.length, $("differs").hidden]`, "3,true")
+	p.click("#settle")
+	p.Expect(`[$("message").innerText, view.nodes[1].state.version]`, "1 message delivered,2")
+	p.click("#filter")
+	p.Do(chromedp.SendKeys("#filter", "<b>привет"))
+	p.Wait(`document.querySelectorAll("#tree .step").length === 1`)
+	p.Picture("restarted")
+
+	// A syntax error ends the replay early, but does not lose the path.
+	edit("VERSION = 1", "VERSION = (")
+	p.click("#reload")
+	p.Expect(`[view.path.length, $("differs").innerText.includes("SyntaxError")]`, "2,true")
+	edit(`["helo"]`, `["hello"]`, "VERSION = 1", "VERSION = 3")
+	p.click("#reload")
+	p.Expect(`[view.path.length, view.nodes[1].state.version]`, "4,3")
+}
+
+// A node with unseeded randomness gives each repetition its own branch.
+func TestRandomHandler(t *testing.T) {
+	p, edit := greeters(t)
+	edit(`["helo"]`, `["hello"]`, `{"greeted": True}`, `{"luck": __import__("os").urandom(8).hex()}`)
+	p.click("#reload")
+	p.click(`#node-0 [data-action="Fire"]`)
+	first := p.Text(`view.nodes[0].state.luck`)
+	p.click("#back")
+	p.click("#forward")
+	p.Expect(`view.differs.before`, `{"luck":"`+first+`"}`)
+	p.click("#inspect")
+	p.Wait(`$("detail-body").lastChild.innerText.includes(view.nodes[0].state.luck)`)
+}
+
+func TestEnterOnALinkTakesNoStep(t *testing.T) {
+	p := laptop(t, func() string { return page5(t, raft.Options{Nodes: 3}) })
+	p.Run(`$("save").focus(); $("save").onclick = (event) => { event.preventDefault(); window.followed = true; }`)
+	p.keys(kb.Enter)
+	p.Wait(`window.followed && working === 0`)
+	p.Expect(`view.path.length`, "3")
+}
+
+func TestForwardSurvivesAReload(t *testing.T) {
+	p := laptop(t, func() string { return page5(t, raft.Options{Nodes: 3}) })
+	p.click(`#node-0 [data-action="Fire"]`)
+	older := p.Text(`view.current`)
+	p.click("#back")
+	p.click(`#node-1 [data-action="Fire"]`)
+	p.click(`[data-state="` + older + `"]`)
+	p.click("#back")
+	p.Do(chromedp.Reload(), chromedp.WaitVisible(".node"))
+	p.click("#forward")
+	p.Expect(`view.current`, older)
+}
+
+// In a spec's run, a crashed node is marked, and Why explains the tuple that the banner names.
+func TestRunOfASpec(t *testing.T) {
+	p := laptop(t, func() string {
+		program, err := molly.Load(t.Context(), "delivery/retry")
+		if err != nil {
+			t.Fatal(err)
+		}
+		q, err := program.Question(molly.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		system, err := q.System(node.Any)
+		if err != nil {
+			t.Fatal(err)
+		}
+		w, err := node.Begin(system)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer w.Close()
+		faults := failure.NewScenario(failure.Omit("a", "b", 1), failure.CrashAt("a", 2))
+		if err := dedalus.Lockstep(w, q.Datalog(), q.Spec, faults); err != nil {
+			t.Fatal(err)
+		}
+		s := New(session.NewEmpty(system), Options{Title: "retry", Explain: dedalus.Explain, Rules: dedalus.LastRules})
+		if err := s.Open(trace.Of(w, trace.Header{})); err != nil {
+			t.Fatal(err)
+		}
+		return listen(t, s)
+	})
+	p.Expect(`document.querySelector("#node-0.down h3").innerText.split(/\s+/)`, "a,crashed,Isolate,Rules")
+	p.click("#why")
+	p.Expect(`$("message").innerText.includes($("ask-text").value) && $("ask-text").value.startsWith("post(")`, "true")
+	p.click("#ask-ok")
+	p.Wait(`$("detail-body").innerText.includes("a matching message from a was dropped")`)
+	p.Picture("spec-run")
+	p.Run(`explain('post("c", "hello")')`)
+	p.Wait(`$("detail-body").innerText.includes("a message from a arrived")`)
+}

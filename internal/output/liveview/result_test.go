@@ -1,0 +1,31 @@
+package view
+
+import (
+	"strings"
+	"testing"
+
+	"molly/internal/code/live"
+)
+
+func TestLongResultKeepsTheKeyOfTheViolation(t *testing.T) {
+	long := "[" + strings.Repeat("7000010,", 8) + "7000020]"
+	for _, c := range []struct{ key, body, want string }{
+		{"9", `{"1":` + long + `,"9":[[0, 7000030]]}`, `{"9":[[0,7000030]],…}`},
+		{"9", `{"9":` + long + `}`, `{"9":` + long + `}`},
+		{"9", `[["r",1,` + long + `],["append",2,5],["r",9,[7]]]`, `[…,["r",9,[7]]]`},
+		{"9", `{"1":[],"9":[]}`, `{"1":[],"9":[]}`},
+		{"9", long, long[:maxResult] + "…"},
+		{"", `{"":` + long + `}`, (`{"":` + long)[:maxResult] + "…"},
+	} {
+		trace := &live.Trace{
+			Violation: &live.Violation{Key: c.key, Witnesses: []int{0}},
+			Events: []live.Event{
+				{Kind: live.Invoke, Node: "n0", Input: 1, Text: "poll"},
+				{Kind: live.Complete, Node: "n0", Input: 1, Text: "ok", Body: []byte(c.body)},
+			},
+		}
+		if got := Witnesses(trace)[0]; got != "0.000s  n0: poll → "+c.want {
+			t.Errorf("%s: got %s, want %s", c.body, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,62 @@
+package text
+
+import (
+	"strings"
+
+	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/failure"
+	"molly/internal/spec/roles"
+	"molly/verify"
+)
+
+// Subject is a program with the failure model and nodes under which it was run.
+type Subject struct {
+	// Files are the program's files and Include the include directories, as given on the command
+	// line.
+	Files   []string
+	Include []string
+	Define  []string // constants that were given, as NAME=VALUE
+
+	Program  *datalog.Program
+	Spec     failure.Spec
+	Nodes    []string
+	Outcomes verify.Outcomes
+	// Own holds the settings of the program's directive, which command lines must override.
+	Own dedalus.Settings
+
+	Selected []string      // the names given with --invariant
+	Doubts   verify.Doubts // at least those of the source alone
+	// Unfinished means that EOT was chosen for a run that could not be followed to its end.
+	Unfinished bool
+	// Variable is the source of Program if the command accepts ranges for its constants, and otherwise nil.
+	Variable *dedalus.Program
+}
+
+// Name names the program in a sentence.
+func (s Subject) Name() string { return strings.Join(s.Files, " ") }
+
+// Title names the program with the flags that change it.
+func (s Subject) Title() string {
+	s.Include = nil
+	words := append([]string{s.Name()}, s.loaderFlags()...)
+	for _, name := range s.Selected {
+		words = append(words, "--invariant", Quote(name))
+	}
+	return strings.Join(words, " ")
+}
+
+// shown returns a failure model as prose writes it.
+func (s Subject) shown(spec failure.Spec) failure.Spec {
+	return roles.WithRanges(roles.Abbreviate(s.Program, spec))
+}
+
+// tuple writes a tuple of a relation, without a time.
+func (s Subject) tuple(r datalog.RelID, args []datalog.Value) string {
+	return datalog.FormatTuple(s.Program.Relations[r].Name, args)
+}
+
+// onlyUnderFaults is the note on an invariant that is non-vacuous only under faults.
+func (s Subject) onlyUnderFaults(owed verify.Owed) string {
+	return s.Outcomes.DescribeOnlyUnderFaults(s.Program, owed)
+}
