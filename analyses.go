@@ -5,11 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"molly/dedalus/rewrite"
 	"molly/eval"
+	"molly/internal/code/dedalus"
 	"molly/internal/decide"
 	"molly/internal/decide/doubt"
+	"molly/internal/decide/tolerance"
 	"molly/internal/explain/cause"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/waits"
@@ -18,6 +21,8 @@ import (
 	"molly/internal/output/souffle"
 	"molly/internal/output/text"
 	"molly/internal/proof/trusted/certify"
+	"molly/node"
+	"molly/node/trace"
 	"molly/provenance"
 	"molly/sweep"
 	"molly/verify"
@@ -383,4 +388,88 @@ func (q *Question) failedSearch(ctx context.Context) (v *Verdict, err error) {
 		v, err = decide.Verify(ctx, q.allRuns())
 	}
 	return v, err
+}
+
+// The options and results of [Program.Tolerance].
+type (
+	// ToleranceOptions has the fields RowTime, the time after which a row is undecided (by default,
+	// only its work is limited); Effort, a factor for the work of each row; and Progress, a callback.
+	ToleranceOptions = tolerance.Options
+	// Tolerance is a table with one row per assumption. Its method Row finds a row by name.
+	Tolerance = tolerance.Result
+	// ToleranceRow has the Verdict for one assumption, and the outcomes for Safety and Progress.
+	ToleranceRow = tolerance.Row
+	// ToleranceOutcome has a Verdict with its bounds (Spec) and, for a break, its Scenario.
+	ToleranceOutcome = tolerance.Outcome
+	// ToleranceVerdict is the answer for one assumption.
+	ToleranceVerdict = tolerance.Verdict
+)
+
+// The verdicts of a tolerance table.
+const (
+	ToleranceProved        = tolerance.Proved
+	ToleranceCertified     = tolerance.Certified
+	ToleranceBreaks        = tolerance.Breaks
+	ToleranceNotApplicable = tolerance.NotApplicable
+	ToleranceUndecided     = tolerance.Undecided
+)
+
+// Tolerance adds one kind of fault at a time to the failure model in o, and decides for each whether
+// the program stays safe and makes progress. It uses all cores.
+//
+// It fails like [Program.Choose] and [Question.Verify], or if the program has no invariant or no bounds
+// can be chosen. If the context ends, it returns the table so far with the context's error.
+func (p *Program) Tolerance(ctx context.Context, o Options, how ToleranceOptions) (*Tolerance, error) {
+	q, err := p.Choose(ctx, o, tolerance.Choosing(how))
+	if err == nil && q.Choice.NoBounds() != nil && !q.Choice.SkippedDeepening() {
+		err = cmp.Or(context.Cause(ctx), q.Choice.NoBounds())
+	}
+	if err != nil {
+		return nil, err
+	}
+	return q.Tolerance(ctx, how)
+}
+
+// Tolerance is [Program.Tolerance] for the failure model of q.
+func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolerance, error) {
+	o := q.options()
+	if q.Choice != nil && q.Choice.Settled {
+		o.Spec.CrashUntil = 0 // the table leaves time to react itself, and its proofs cover later crashes
+	}
+	if q.Choice.SkippedDeepening() || (q.Choice != nil && q.Choice.Verdict.UnderItsBounds().Grade().Passes()) {
+		pass := *q.Choice
+		pass.Verdict = q.chosenVerdict()
+		how = tolerance.After(pass, how)
+	} else if q.Choice != nil && q.Choice.Verdict.Kind == verify.Counterexample {
+		how = tolerance.AfterBreak(how)
+	}
+	return tolerance.Analyze(ctx, q.Source().Program, o, tolerance.Asked(q.open, how))
+}
+
+// System returns the program as asynchronous nodes, each of which steps its own clock up to EOT. It
+// fails with an *eval.RemoteRuleError if a rule spans several nodes.
+func (q *Question) System(order node.Order) (*node.System, error) {
+	return dedalus.System(strings.Join(q.Program.Files, " "), q.Datalog(), q.Nodes, dedalus.Options{
+		Until: q.Spec.EOT, Order: order, MaxFacts: q.MaxFacts,
+		Unchecked: doubt.OfSteps(q.Source().Program, q.Nodes, q.Spec.EOT).Describe(),
+	})
+}
+
+// Trace converts the run of a scenario to a trace of node steps, which a debugger can open and
+// branch from. It replays on [Question.System], and the node states are the same as in the run. The
+// violations can differ, because nodes step one at a time and have no default invariant.
+func (q *Question) Trace(ctx context.Context, sc Scenario) (*trace.Trace, error) {
+	s, err := q.System(node.Any)
+	if err != nil {
+		return nil, err
+	}
+	w, err := node.Begin(s)
+	if err != nil {
+		return nil, err
+	}
+	defer w.Close()
+	if err := dedalus.Lockstep(w, q.Datalog(), q.Spec, sc); err != nil {
+		return nil, err
+	}
+	return trace.Of(w, trace.Header{About: "under " + q.Spec.String() + ": " + sc.String()}), context.Cause(ctx)
 }

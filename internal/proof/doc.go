@@ -1,13 +1,20 @@
-// Package induction proves never invariants and progress for runs of any length, by guessing an
-// inductive invariant of an abstract system and checking it. It has no code: its subpackages are the parts,
-// and verify/prove/induction.go connects them.
+// Package proof has no code. Its directories are the parts of a proof for runs of any length, and
+// package verify/prove connects them:
+//
+//   - search has the provers, which may guess freely.
+//   - trusted has the translations and checkers on which a proof rests. They import no search.
+//   - validate tests each proof on concrete runs of its spec.
+//   - portfolio has the prospects that a prover reports to its scheduler.
+//
+// The rest of this comment describes the proofs by lemmas, which span several of those packages. They
+// prove never invariants and progress by guessing an inductive invariant of an abstract system, and checking it.
 //
 // # The problem
 //
 // The other provers build a circuit of the exact semantics, with the age of every timer and the
 // messages in flight. For a protocol of the size of Raft they do not finish. But the safety of such
 // a protocol rarely depends on timing. It rests on facts such as "a node that has sent a vote has
-// stored it", which hold in every state. This package looks for those facts, called lemmas, in a
+// stored it", which hold in every state. The search looks for those facts, called lemmas, in a
 // system without timing.
 //
 // # An example
@@ -112,4 +119,4 @@
 // this search keeps no frames: sampled states, not bounded reachability, decide whether a guess is
 // plausible. Assuming all guesses and discarding the refuted ones resembles Houdini. The lemmas are
 // ground clauses for one instance, so a proof does not extend to more nodes or larger limits.
-package induction
+package proof

@@ -5,6 +5,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -33,26 +34,20 @@ func (l layer) String() string {
 var directories = map[layer][]string{
 	base: {"internal/base"},
 	engine: {
-		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
-		"internal/code/conform", "internal/decide", "internal/decide/doubt", "internal/explain", "internal/code/live", "internal/runs/machine",
-		"internal/runs/guided", "internal/proof", "internal/proof/portfolio", "internal/runs/random", "internal/runs/rounds",
-		"internal/legacy", "internal/spec", "internal/decide/tolerance",
-		"node", "protocols", "provenance", "sim", "sweep", "verify",
+		"dedalus", "eval", "failure", "hazard", "protocols", "provenance", "sweep", "verify",
+		"explore", "history", "node", "sim",
+		"internal/code", "internal/decide", "internal/explain", "internal/legacy", "internal/proof", "internal/runs", "internal/spec",
 	},
-	output: {"export", "internal/front/render", "internal/output/liveview", "viz"},
-	front: {
-		".", "cluster", "cmd", "debug", "docs", "examples/etcd", "examples/nats", "examples/raftkv",
-		"internal/front", "internal/front/livecmd", "lsp",
-		"mcp", "node/etcdraft/cmd", "node/host", "playground",
-	},
-	dev: {"internal/dev/crosscheck", "internal/dev"},
+	output: {"export", "internal/output", "viz"},
+	front:  {".", "cluster", "cmd", "docs", "examples", "internal/front", "mcp", "node/etcdraft/cmd", "node/host"},
+	dev:    {"internal/dev"},
 }
 
 // independent lists packages that cross-check the optimized engine. They must not import it,
 // directly or indirectly, or they would inherit its bugs.
 var (
 	independent = []string{"dedalus/datalog/naive", "internal/proof/trusted/certify", "internal/proof/trusted/serialcheck", "internal/output/asp", "internal/output/souffle"}
-	optimized   = []string{"circuit", "eval", "hazard", "provenance", "internal/runs/machine", "internal/proof/search/interleave"}
+	optimized   = []string{"eval", "hazard", "provenance", "internal/runs", "internal/proof/search"}
 )
 
 func within(pkg, directory string) bool {
@@ -134,9 +129,33 @@ func TestLayers(t *testing.T) {
 	}
 }
 
+func TestEachPartIsDescribed(t *testing.T) {
+	entries, err := os.ReadDir("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := os.ReadFile("../../../docs/internals/architecture.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	parts, err := os.ReadDir("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for prefix, list := range map[string][]fs.DirEntry{"": entries, "internal/": parts} {
+		for _, e := range list {
+			name := prefix + e.Name()
+			hasCode, _ := filepath.Glob(filepath.Join("../../..", name, "*.go")) // the pattern is valid
+			if (prefix != "" || hasCode != nil) && !strings.Contains(string(page), "`"+name+"`") {
+				t.Errorf("architecture.md does not describe %s", name)
+			}
+		}
+	}
+}
+
 func TestLayerViolationsAreFound(t *testing.T) {
 	got := layerViolations(map[string][]string{
-		"eval":                 {"datalog", "viz/scene"},
+		"eval":                 {"dedalus/datalog", "viz/scene"},
 		"internal/base/shell":  {"failure"},
 		"internal/output/text": {"internal/output/ansi", "internal/front/cli"},
 		"newcomer":             nil,
@@ -159,20 +178,11 @@ func TestCrossChecksAreIndependent(t *testing.T) {
 	}
 }
 
-// searches lists the packages that guess, and the validation of proofs, which uses them.
-var searches = []string{
-	"hazard", "internal/base/cdcl", "internal/decide", "internal/runs/guided", "internal/proof/portfolio", "internal/runs/random",
-	"internal/proof/search/lead", "internal/proof/search/lemmas", "internal/proof/search/sample",
-	"internal/runs/machine", "internal/runs/rounds", "verify",
-}
+// trusted has the translations and checkers on which a proof rests.
+const trusted = "internal/proof/trusted"
 
-// trusted lists the translations and checkers on which a proof rests. Some are below a directory of searches.
-var trusted = []string{
-	"internal/proof/trusted/proofcheck", "internal/proof/trusted/translate", "internal/proof/trusted/sequential",
-	"internal/proof/trusted/serial", "internal/proof/trusted/serialcheck", "internal/proof/trusted/certify",
-	"internal/proof/trusted/sentset", "internal/proof/trusted/relative", "internal/proof/trusted/limit", "internal/proof/trusted/check",
-	"internal/proof/trusted/extent",
-}
+// searches lists the directories with code that guesses, apart from [trusted].
+var searches = []string{"hazard", "internal/base/cdcl", "internal/decide", "internal/proof", "internal/runs", "verify"}
 
 // solverInterface links every SAT solver. The checkers select gini, which no prover uses.
 const solverInterface = "hazard/solver"
@@ -182,11 +192,10 @@ func searchesOf(graph map[string][]string, start string) (found []string) {
 	reached := []string{start}
 	for i := 0; i < len(reached); i++ {
 		for _, imported := range graph[reached[i]] {
-			isTrusted := slices.ContainsFunc(trusted, func(dir string) bool { return within(imported, dir) })
 			isSearch := slices.ContainsFunc(searches, func(dir string) bool { return within(imported, dir) })
 			switch {
 			case imported == solverInterface, slices.Contains(reached, imported):
-			case isSearch && !isTrusted:
+			case isSearch && !within(imported, trusted):
 				found = append(found, reached[i]+" imports "+imported)
 			default:
 				reached = append(reached, imported)
@@ -198,9 +207,9 @@ func searchesOf(graph map[string][]string, start string) (found []string) {
 
 func TestTrustedCodeImportsNoSearch(t *testing.T) {
 	graph := importGraph(t)
-	for _, pkg := range trusted {
-		if len(graph[pkg]) == 0 {
-			t.Errorf("package %s does not exist", pkg)
+	for pkg := range graph {
+		if !within(pkg, trusted) {
+			continue
 		}
 		for _, found := range searchesOf(graph, pkg) {
 			t.Errorf("%s depends on a search: %s", pkg, found)

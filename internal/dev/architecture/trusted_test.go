@@ -93,7 +93,7 @@ func linkedLines(t *testing.T, pkg string) map[string]int {
 		switch {
 		case fields[1] != "molly":
 			name = fields[1]
-		case within(name, "verify/prove/internal"), within(name, "internal/proof"):
+		case within(name, trusted):
 			name = path.Base(name)
 		case within(name, "internal/base") && !slices.Contains(unusedSolvers, name):
 			name = "internal/base"

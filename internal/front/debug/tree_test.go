@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"molly/internal/code/live"
-	liveview "molly/internal/output/liveview"
+	"molly/internal/output/liveview"
 	"molly/node/sample/raft"
 	"molly/node/session"
 )

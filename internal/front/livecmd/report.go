@@ -67,13 +67,13 @@ func (g *group) saveIn(dir string) error {
 // unless the last ones have made a node exit.
 func (g *group) messages() []string {
 	if g.Violation.Exited != "" && !g.Truncated {
-		return view.Messages(g.Trace)
+		return liveview.Messages(g.Trace)
 	}
 	minimal := g.Minimality == search.Minimal || g.Minimality == search.OneMinimal
 	if reduced := len(g.Inputs) < g.Original && g.Rates != nil; !minimal && !reduced {
 		return nil
 	}
-	return view.Messages(g.Trace)
+	return liveview.Messages(g.Trace)
 }
 
 // outcome decides the exit code of live. A violation outweighs everything but an interrupt.
@@ -105,9 +105,9 @@ func (r *report) document() nodejson.Live {
 	for _, g := range r.groups {
 		f := nodejson.LiveFailure{
 			Kind: g.Violation.Kind, Text: g.Violation.Text, Seeds: g.seeds, Original: g.Original,
-			Inputs: view.Inputs(g.Trace), Minimality: string(g.Minimality), Runs: g.Runs,
-			Rates: []nodejson.LiveRate{}, File: g.file, Witnesses: view.Witnesses(g.Trace),
-			Effects: view.Effects(g.Trace), Messages: g.messages(), Unconfirmed: g.Unconfirmed,
+			Inputs: liveview.Inputs(g.Trace), Minimality: string(g.Minimality), Runs: g.Runs,
+			Rates: []nodejson.LiveRate{}, File: g.file, Witnesses: liveview.Witnesses(g.Trace),
+			Effects: liveview.Effects(g.Trace), Messages: g.messages(), Unconfirmed: g.Unconfirmed,
 		}
 		for _, rate := range g.Rates {
 			f.Rates = append(f.Rates, nodejson.LiveRate{
@@ -193,7 +193,7 @@ func (o *output) write(t *cli.Tool, r *report) error {
 	_ = t.Flush() // the error is reported at exit
 	trace, style := r.groups[0].Trace, o.draw.Style()
 	if o.draw.Requested() {
-		figure := lamport.Draw(view.Diagram(trace, false), lamport.Options{Style: style})
+		figure := lamport.Draw(liveview.Diagram(trace, false), lamport.Options{Style: style})
 		if err := o.draw.Write(t, figure, ""); err != nil {
 			return err
 		}
@@ -201,7 +201,7 @@ func (o *output) write(t *cli.Tool, r *report) error {
 	if o.lineage == "" {
 		return nil
 	}
-	graph, err := view.Lineage(trace)
+	graph, err := liveview.Lineage(trace)
 	if err != nil {
 		t.Complain("warning: ignoring --lineage: " + err.Error())
 		return nil

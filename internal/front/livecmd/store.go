@@ -117,9 +117,9 @@ func (d *runDir) finish(t *live.Trace) error {
 	errs = append(errs, nodejson.Encode(&results, r.document()))
 	write("results.json", results.Bytes())
 	write("results.edn", edn(r.document()))
-	write("history.txt", []byte(view.History(t)))
-	draw("latency.svg", view.Latencies(t).Draw(scene.Style{}))
-	draw("messages.svg", lamport.Draw(view.Diagram(view.Beginning(t), false), lamport.Options{}))
+	write("history.txt", []byte(liveview.History(t)))
+	draw("latency.svg", liveview.Latencies(t).Draw(scene.Style{}))
+	draw("messages.svg", lamport.Draw(liveview.Diagram(liveview.Beginning(t), false), lamport.Options{}))
 	return cmp.Or(errs...)
 }
 

@@ -102,7 +102,7 @@ func printInconclusive(t *cli.Tool, r *report, s *nodejson.LiveSearch) {
 	g := r.undecided
 	if len(r.groups) == 0 {
 		t.Printf("Inconclusive: %s\n", r.search.Gap)
-		printList(t, view.Excerpt(g.Trace))
+		printList(t, liveview.Excerpt(g.Trace))
 	} else {
 		t.Printf("\n")
 	}
@@ -187,13 +187,13 @@ func printLast(t *cli.Tool, heading string, lines []string) {
 
 func printFailure(t *cli.Tool, g *group) {
 	t.Printf("%s: %s\n", g.Violation.Kind, g.Violation.Text)
-	printList(t, view.Excerpt(g.Trace))
+	printList(t, liveview.Excerpt(g.Trace))
 	if messages := g.messages(); len(messages) > 0 {
 		t.Printf("Messages:\n")
 		printList(t, messages)
 	}
-	printLast(t, "Effects on the disks", view.Effects(g.Trace))
-	printLast(t, "Witnesses", view.Witnesses(g.Trace))
+	printLast(t, "Effects on the disks", liveview.Effects(g.Trace))
+	printLast(t, "Witnesses", liveview.Witnesses(g.Trace))
 	if g.Lost > g.Violation.Lost {
 		t.Printf("Before minimization, the run lost %s.\n", numeral.Count(g.Lost, "acknowledged value"))
 	}
@@ -220,7 +220,7 @@ func printFailure(t *cli.Tool, g *group) {
 	if g.Rates == nil {
 		t.Printf("\nThe reproduction rate was not measured.\n")
 	} else {
-		t.Printf("\nReproduced in %s.\n", view.Rates(g.Rates))
+		t.Printf("\nReproduced in %s.\n", liveview.Rates(g.Rates))
 	}
 	if g.stored != "" && g.Rates == nil {
 		t.Printf("Minimize it with: %s minimize %s\n", t.Name, savedArguments(g.stored, g.Config))

@@ -83,10 +83,10 @@ type saved struct {
 	hash  string
 }
 
-func (s *saved) Text() string                                  { return view.Text(s.trace) }
-func (s *saved) Diagram(bodies bool) viz.Trace                 { return view.Diagram(s.trace, bodies) }
-func (s *saved) Steps() (witnesses, related []int)             { return view.Steps(s.trace) }
-func (s *saved) Playback() (*node.System, *trace.Trace, error) { return view.Playback(s.trace) }
+func (s *saved) Text() string                                  { return liveview.Text(s.trace) }
+func (s *saved) Diagram(bodies bool) viz.Trace                 { return liveview.Diagram(s.trace, bodies) }
+func (s *saved) Steps() (witnesses, related []int)             { return liveview.Steps(s.trace) }
+func (s *saved) Playback() (*node.System, *trace.Trace, error) { return liveview.Playback(s.trace) }
 
 func (s *saved) Commands() ([]string, error) {
 	if s.flags.bin != "" && s.trace.Config.Cluster == "" {
@@ -209,7 +209,7 @@ func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept b
 	if err != nil {
 		return err
 	}
-	r.Status, r.Summary = replay.OK, "reproduced in "+view.Rates(m.Rates)
+	r.Status, r.Summary = replay.OK, "reproduced in "+liveview.Rates(m.Rates)
 	now, violation := cmp.Or(m.Same, m.Other), "the violation"
 	if t.Expected {
 		violation = "the expected violation"

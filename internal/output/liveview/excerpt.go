@@ -1,4 +1,4 @@
-package view
+package liveview
 
 import (
 	"molly/internal/base/numeral"

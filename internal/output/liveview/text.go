@@ -1,5 +1,5 @@
-// Package view presents live traces as text, as diagrams and to the debugger.
-package view
+// Package liveview presents live traces as text, as diagrams and to the debugger.
+package liveview
 
 import (
 	"fmt"

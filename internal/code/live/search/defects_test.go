@@ -20,7 +20,7 @@ func outcome(t *testing.T, e *Engine, c live.Config, o Options) string {
 	e.Replays = 0
 	switch r := must(e.Random(t.Context(), c, o)); {
 	case len(r.Failures) > 0:
-		if tr := r.Failures[0]; len(view.Witnesses(tr)) == 0 {
+		if tr := r.Failures[0]; len(liveview.Witnesses(tr)) == 0 {
 			t.Errorf("%s has no witness", tr.Violation.Text)
 		}
 		return r.Failures[0].Violation.Kind
@@ -143,7 +143,7 @@ func TestLateViolationIsMinimized(t *testing.T) {
 			t.Errorf("seed %d: %+v", tr.Config.Seed, tr.Violation)
 		}
 		if f := must(e.Minimize(t.Context(), tr)); len(f.Inputs) != 1 || f.Rates[0].Reproduced != e.Replays {
-			t.Error(view.Inputs(f.Trace), f.Rates)
+			t.Error(liveview.Inputs(f.Trace), f.Rates)
 		}
 	})
 }

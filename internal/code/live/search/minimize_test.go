@@ -39,8 +39,8 @@ func TestMinimizationFirstCutsAfterTheLastWitness(t *testing.T) {
 func TestExcerptLeadsToTheWitnesses(t *testing.T) {
 	bubble(t, "lin-kv", func(t *testing.T) {
 		_, tr := earlyViolation(t)
-		listed := slices.DeleteFunc(view.Excerpt(tr), func(line string) bool { return strings.HasPrefix(line, "…") })
-		witnesses := view.Witnesses(tr)
+		listed := slices.DeleteFunc(liveview.Excerpt(tr), func(line string) bool { return strings.HasPrefix(line, "…") })
+		witnesses := liveview.Witnesses(tr)
 		if listed[len(listed)-1] != witnesses[len(witnesses)-1] || !slices.Contains(listed, witnesses[0]) {
 			t.Errorf("excerpt %q, witnesses %q", listed, witnesses)
 		}

@@ -33,7 +33,7 @@ func TestRaceIsReducedInLessTimeThanOneReplay(t *testing.T) {
 		began := time.Now() // virtual
 		f := must(e.Minimize(t.Context(), found))
 		if took := time.Since(began); took > found.Stats.Duration || f.Minimality != OneMinimal {
-			t.Errorf("%s after %v: %q", f.Minimality, took, view.Inputs(f.Trace))
+			t.Errorf("%s after %v: %q", f.Minimality, took, liveview.Inputs(f.Trace))
 		}
 	})
 }
@@ -133,7 +133,7 @@ func TestMessagesShowTheRace(t *testing.T) {
 		for i := range inputs { // only the last two overlap
 			inputs[i].At += time.Duration(min(i, 4)) * time.Second
 		}
-		lines := view.Messages(must(live.Run(t.Context(), e.Open, c, inputs, nil)))
+		lines := liveview.Messages(must(live.Run(t.Context(), e.Open, c, inputs, nil)))
 		lines = slices.DeleteFunc(lines, func(line string) bool { return !strings.HasPrefix(line, "4.0") })
 		race := strings.Join(lines, "\n")
 		if strings.Count(race, `"read"`) != 2 || strings.Count(race, `"write"`) != 2 {
@@ -146,7 +146,7 @@ func TestMessagesLabelStaleAnswers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e, c, _ := setup("g-counter", "stale")
 		saved := must(must(live.Run(t.Context(), e.Open, c, adds(1), nil)).Encode())
-		text := strings.Join(view.Messages(must(live.Decode(saved))), "\n")
+		text := strings.Join(liveview.Messages(must(live.Decode(saved))), "\n")
 		if strings.Count(text, "stale on purpose") != 1 || !strings.Contains(text, `"cas"`) {
 			t.Error(text)
 		}
@@ -167,7 +167,7 @@ func TestMessagesOmitUnrelatedReads(t *testing.T) {
 				live.Event{Kind: live.Deliver, Node: node, Ref: at + 2})
 		}
 	}
-	text := strings.Join(view.Messages(tr), "\n")
+	text := strings.Join(liveview.Messages(tr), "\n")
 	if strings.Count(text, `"sum"`) != 4 || strings.Count(text, `"key"`) != 4 {
 		t.Error(text)
 	}

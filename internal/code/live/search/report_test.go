@@ -154,7 +154,7 @@ func TestLongFailure(t *testing.T) {
 			return &exitsAfterKill{Backend: must(openGoroutines(ctx, c))}, nil
 		}
 		tr := firstFailure(t, e, c, o)
-		excerpt := view.Excerpt(tr)
+		excerpt := liveview.Excerpt(tr)
 		text := strings.Join(excerpt, "\n")
 		if strings.Count(text, "kill n") != tr.Stats.Faults || strings.Count(text, "echo") > 10 ||
 			!strings.HasPrefix(excerpt[len(excerpt)-2], "1.4") || !strings.HasSuffix(text, "did not occur") {
@@ -169,7 +169,7 @@ func TestLongFailure(t *testing.T) {
 		runs = 0
 		f, err := e.Minimize(ctx, tr)
 		if faults := slices.DeleteFunc(slices.Clone(f.Inputs), isOperation); len(faults) != 1 {
-			t.Errorf("after %d runs (%v): %q", runs, err, view.Inputs(f.Trace))
+			t.Errorf("after %d runs (%v): %q", runs, err, liveview.Inputs(f.Trace))
 		}
 	})
 }

@@ -61,7 +61,7 @@ func TestWorkloads(t *testing.T) {
 			o.Runs = volume.Of(4, 20)
 			r := must(e.Random(t.Context(), c, o))
 			if len(r.Failures) > 0 {
-				t.Fatal(view.Text(r.Failures[0]))
+				t.Fatal(liveview.Text(r.Failures[0]))
 			}
 			if r.Gap != "" || r.Runs != o.Runs || r.Stats.OK < 20*o.Runs {
 				t.Errorf("%d runs, %d operations: %s", r.Runs, r.Stats.OK, r.Gap)
@@ -72,7 +72,7 @@ func TestWorkloads(t *testing.T) {
 			f := must(e.Minimize(t.Context(), firstFailure(t, e, c, o)))
 			t.Log(f.Violation.Kind, f.Original, "→", len(f.Inputs), "in", f.Runs, "runs", f.Rates)
 			if f.Minimality != OneMinimal || len(f.Inputs) > 6 {
-				t.Errorf("%s: %q", f.Minimality, view.Inputs(f.Trace))
+				t.Errorf("%s: %q", f.Minimality, liveview.Inputs(f.Trace))
 			}
 			checkViews(t, f.Trace)
 		})
@@ -85,14 +85,14 @@ func checkViews(t *testing.T, original *live.Trace) {
 	if !bytes.Equal(must(tr.Encode()), text) {
 		t.Error("the trace changes when it is saved and read")
 	}
-	system, recorded, err := view.Playback(tr)
+	system, recorded, err := liveview.Playback(tr)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if v := must(trace.Replay(system, recorded)).Violation(); v == nil || v.Fingerprint != tr.Violation.Kind {
 		t.Errorf("the playback ends with %v", v)
 	}
-	d := view.Diagram(tr, true)
+	d := liveview.Diagram(tr, true)
 	for _, m := range d.Messages {
 		if m.Sent < d.First || m.Arrives <= m.Sent || m.Arrives > d.Last {
 			t.Errorf("misplaced message %+v", m)
@@ -112,7 +112,7 @@ func TestFaultsAreMinimizedAndGrouped(t *testing.T) {
 				t.Errorf("got %q", got)
 			}
 			checkViews(t, f.Trace)
-			messages := strings.Join(view.Messages(f.Trace), "\n")
+			messages := strings.Join(liveview.Messages(f.Trace), "\n")
 			if value := string(live.ByID(f.Inputs)[f.Violation.Inputs[0]].Op.Value); !strings.Contains(messages, value) {
 				t.Errorf("no message has the lost value %s:\n%s", value, messages)
 			}
@@ -134,7 +134,7 @@ func TestOrderedReplay(t *testing.T) {
 			}
 			e.Modes = []live.Mode{live.Ordered} // an excerpt would race without any order
 			if f := must(e.Minimize(t.Context(), tr)); len(f.Inputs) > 4 || !slices.Equal(f.Rates, want[:1]) {
-				t.Errorf("got %q, %v", view.Inputs(f.Trace), f.Rates)
+				t.Errorf("got %q, %v", liveview.Inputs(f.Trace), f.Rates)
 			}
 		})
 	}
@@ -201,9 +201,9 @@ func TestLineage(t *testing.T) {
 				t.Fatalf("exhausted %v, %d failures, notes %q, gap %q", r.Exhausted, len(r.Failures), r.Notes, r.Gap)
 			}
 			for _, tr := range r.Failures {
-				g := must(view.Lineage(tr))
+				g := must(liveview.Lineage(tr))
 				if tr.Stats.Faults != c.faults || !slices.ContainsFunc(g.Nodes, func(n viz.GraphNode) bool { return n.Cut }) {
-					t.Errorf("got %q with the lineage %+v", view.Inputs(tr), g)
+					t.Errorf("got %q with the lineage %+v", liveview.Inputs(tr), g)
 				}
 				lineage.Draw(g, lineage.Options{})
 			}

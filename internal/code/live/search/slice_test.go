@@ -73,7 +73,7 @@ func TestFigureKeepsOrder(t *testing.T) {
 	sliced, answers := 0, 0
 	for seed := range uint64(volume.Of(100, 5000)) {
 		tr := randomTrace(rand.New(rand.NewPCG(seed, 0)))
-		d, rows, arrivals := view.Diagram(tr, false), map[int]int{}, map[int]int{}
+		d, rows, arrivals := liveview.Diagram(tr, false), map[int]int{}, map[int]int{}
 		if strings.Contains(d.Title, "inputs") {
 			sliced++
 		}

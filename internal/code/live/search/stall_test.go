@@ -83,7 +83,7 @@ func TestStallIsMinimizedAndReplayed(t *testing.T) {
 		e.Open = deafening{nodes: []int{1}}.open(always)
 		f := must(e.Minimize(t.Context(), firstFailure(t, e, c, o)))
 		if f.Minimality != OneMinimal || len(f.Inputs) != 1 || f.Inputs[0].Op.F != "write" {
-			t.Errorf("%s: %q", f.Minimality, view.Inputs(f.Trace))
+			t.Errorf("%s: %q", f.Minimality, liveview.Inputs(f.Trace))
 		}
 		checkViews(t, f.Trace)
 

@@ -113,10 +113,10 @@ func TestMinimizeFailureThatDependsOnElections(t *testing.T) {
 		text := must(f.Encode())
 		if again := must(e.Minimize(t.Context(), found)); !bytes.Equal(must(again.Encode()), text) {
 			t.Errorf("Minimize with seed %d: %q and then %q, want equal traces",
-				seed, view.Inputs(f.Trace), view.Inputs(again.Trace))
+				seed, liveview.Inputs(f.Trace), liveview.Inputs(again.Trace))
 		}
 		if m := must(e.Measure(t.Context(), must(live.Decode(text)))); m.Same == nil {
-			t.Errorf("Measure of %q: no violation, want the recorded one", view.Inputs(f.Trace))
+			t.Errorf("Measure of %q: no violation, want the recorded one", liveview.Inputs(f.Trace))
 		}
 	}
 }
@@ -156,7 +156,7 @@ func TestVariantsAreValid(t *testing.T) {
 		for range 20 {
 			variant := &live.Trace{Config: c, Inputs: drawVariant(tr, random)}
 			if _, err := live.Decode(must(variant.Encode())); err != nil {
-				t.Fatalf("drawVariant with seed %d: %q, want valid inputs: %v", c.Seed, view.Inputs(variant), err)
+				t.Fatalf("drawVariant with seed %d: %q, want valid inputs: %v", c.Seed, liveview.Inputs(variant), err)
 			}
 		}
 		if !reflect.DeepEqual(tr.Inputs, plan.Inputs(c)) {

@@ -39,7 +39,7 @@ stale: lost write
   0.000s  n0: write 1 → ok
   0.000s  n1: final read → 0
 `
-	if got := view.Text(staleRead); got != want {
+	if got := liveview.Text(staleRead); got != want {
 		t.Errorf("got:\n%swant:\n%s", got, want)
 	}
 }
@@ -58,7 +58,7 @@ func TestViewDiagram(t *testing.T) {
 			{Name: "stale", Cells: []viz.Cell{{Text: "lost write", Missing: true}}},
 		},
 	}
-	if got := view.Diagram(staleRead, false); !reflect.DeepEqual(got, want) {
+	if got := liveview.Diagram(staleRead, false); !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
 	}
 }

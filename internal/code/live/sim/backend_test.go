@@ -171,7 +171,7 @@ func TestFullDiskRefusesWritesUntilTheFaultEnds(t *testing.T) {
 		}
 	}
 	const refusal = "n0 could not write to /data/log (7 bytes from offset 0): the disk is full"
-	if effects := view.Effects(s.trace); len(effects) != 1 || !strings.HasSuffix(effects[0], refusal) {
+	if effects := liveview.Effects(s.trace); len(effects) != 1 || !strings.HasSuffix(effects[0], refusal) {
 		t.Errorf("the effects are %q", effects)
 	}
 }

@@ -18,7 +18,7 @@ func TestCorrectControllerPasses(t *testing.T) {
 			t.Fatal(err, r.Gap, r.Stats.Messages)
 		}
 		for _, tr := range r.Failures {
-			t.Error(view.Text(tr))
+			t.Error(liveview.Text(tr))
 		}
 	})
 }
@@ -49,7 +49,7 @@ func TestBugsAreFound(t *testing.T) {
 				}
 				if x.bug == floodLoop || x.bug == corruption {
 					if f, err := x.engine(nil).Minimize(t.Context(), tr); err != nil || len(f.Inputs) > 4 {
-						t.Error(view.Inputs(f.Trace), err)
+						t.Error(liveview.Inputs(f.Trace), err)
 					}
 				}
 			})

@@ -1,4 +1,4 @@
-package molly_test
+package crosscheck
 
 import (
 	"os"

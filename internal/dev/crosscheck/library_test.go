@@ -1,8 +1,7 @@
-package molly_test
+package crosscheck
 
 import (
 	"errors"
-	"flag"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -21,7 +20,7 @@ import (
 // blocks returns the Go blocks of docs/library.md, keyed by the name in their first comment.
 func blocks(t *testing.T) map[string]string {
 	t.Helper()
-	page, err := os.ReadFile("docs/library.md")
+	page, err := os.ReadFile("../../../docs/library.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,15 +35,15 @@ func blocks(t *testing.T) map[string]string {
 // at most 15 lines, and simple_test.go certifies a protocol.
 func TestOutside(t *testing.T) {
 	tier.Second(t, "builds a program")
-	repository, err := filepath.Abs(".")
+	repository, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	sums, err := os.ReadFile("go.sum")
+	sums, err := os.ReadFile("../../../go.sum")
 	if err != nil {
 		t.Fatal(err)
 	}
-	mod, err := os.ReadFile("go.mod")
+	mod, err := os.ReadFile("../../../go.mod")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,11 +103,9 @@ n(N, K + 1)@next :- n(N, K), K < 9;
 never("too large", N) :- n(N, K), K > 8;
 sometimes("counts to eight") :- n(_, 8);`
 
-var update = flag.Bool("update", false, "rewrite the examples in docs/library.md")
-
 // A block in docs/library.md that is named after an example must match that example.
 func TestLibraryPage(t *testing.T) {
-	const source, page = "example_test.go", "docs/library.md"
+	const source, page = "../../../example_test.go", "../../../docs/library.md"
 	text, err := os.ReadFile(source)
 	if err != nil {
 		t.Fatal(err)

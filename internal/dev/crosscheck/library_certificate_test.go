@@ -1,4 +1,4 @@
-package molly_test
+package crosscheck
 
 import (
 	"errors"
@@ -13,7 +13,14 @@ import (
 
 // A certificate that is read from a file covers its own problem and smaller ones, but no other.
 func TestCertificateAnswers(t *testing.T) {
-	q := ask("delivery/ack")
+	p, err := molly.Load(t.Context(), "delivery/ack")
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := p.Question(molly.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
 	v, err := q.Verify(t.Context(), molly.Search{})
 	if err != nil {
 		t.Fatal(err)

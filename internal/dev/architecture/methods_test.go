@@ -1,4 +1,4 @@
-package molly_test
+package architecture
 
 import (
 	"go/ast"
@@ -11,9 +11,9 @@ import (
 	"testing"
 )
 
-// The package comment lists every method of Program and Question.
+// The comment of package molly lists every method of Program and Question.
 func TestPackageCommentListsMethods(t *testing.T) {
-	names, err := filepath.Glob("*.go")
+	names, err := filepath.Glob("../../../*.go")
 	if err != nil {
 		t.Fatal(err)
 	}
