@@ -162,8 +162,8 @@ func TestLayerViolationsAreFound(t *testing.T) {
 	})
 	want := []string{
 		"eval (engine) imports viz/scene (output)",
-		"internal/output/text (output) imports internal/front/cli (front)",
 		"internal/base/shell (base) imports failure (engine)",
+		"internal/output/text (output) imports internal/front/cli (front)",
 		"newcomer belongs to no layer",
 	}
 	if !slices.Equal(got, want) {
