@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"strings"
 
 	"molly"
@@ -10,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/failure"
+	"molly/internal/base/within"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/verification"
@@ -69,6 +71,8 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 	if err != nil {
 		return err
 	}
+	late, cancel := process.Late(t.Context())
+	defer cancel()
 	graph, cut, err := e.lineage(t.Context(), scenario, goals)
 	if err != nil {
 		return err
@@ -87,7 +91,14 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 		if len(goals) > 0 {
 			violated = nil
 		}
-		err = t.style.Explanation(&t.Out, e.Subject(), graph, violated, f.full, provenance.TextOptions{Depth: cmp.Or(f.depth, defaultDepth)})
+		var out string
+		out, err = within.Context(late, func() string { // a whole tree can take seconds to print
+			var b strings.Builder
+			options := provenance.TextOptions{Depth: cmp.Or(f.depth, defaultDepth)}
+			_ = t.style.Explanation(&b, e.Subject(), graph, violated, f.full, options) // a Builder cannot fail
+			return b.String()
+		})
+		fmt.Fprint(&t.Out, out)
 	}
 	if err == nil {
 		err = f.path.follow(e, &scenario)

@@ -20,6 +20,7 @@ persistent pending, done;
 pending("c")@1;
 req("s", C)@async :- pending(C), now(C, T), (Bug == 0 or T == 1);
 ack(C)@async :- req(_, C);
+// lint:ignore unread only one kind of property reads done
 delete pending(C)@next, done(C)@next :- ack(C);
 %s
 `

@@ -11,7 +11,7 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// The search for the recovery time of these proofs uses up the effort. Law 11 holds for the whole command.
+// The search for the recovery time of these proofs ends without a result. Law 11 holds for the whole command.
 func TestASlowProofHasOneHeadlineAndKeepsTheBudget(t *testing.T) {
 	tier.Slow(t, "long searches")
 	for file, effort := range map[string]int{
@@ -24,7 +24,7 @@ func TestASlowProofHasOneHeadlineAndKeepsTheBudget(t *testing.T) {
 		command := []string{"verify", file, "--look-further=no", "--effort", strconv.Itoa(effort)}
 		code := runUnder(ctx, command, nil, &stdout, io.Discard)
 		units := float64(spent.Load()) / float64(meter.Second)
-		if code != exitOK || units < float64(effort) || units > 1.5*float64(effort) {
+		if code != exitOK || units > 1.5*float64(effort) || !strings.Contains(stdout.String(), "the recovery time is unknown") {
 			t.Errorf("%s: exit code %d after %.2f units at effort %d", file, code, units, effort)
 		}
 		if strings.Count("\n"+stdout.String(), "\nproved: ") != 1 {

@@ -82,7 +82,7 @@ func TestTheRecoveryTimeGetsOnlyItsPartOfTheEffort(t *testing.T) {
 	for _, search := range []decide.RecoverySearch{decide.SkipRecovery, decide.BriefRecovery, decide.FullRecovery} {
 		var spent meter.Work
 		a, err := decide.Decide(meter.Counting(t.Context(), &spent), *p, decide.Options{Effort: effort, Recovery: search})
-		if err != nil || !a.RecoveryUnfinished || a.Verdict.Grade() != verify.GradePass {
+		if err != nil || a.Verdict.Grade() != verify.GradePass || a.WholeProof().Recovery != prove.UnknownRecovery {
 			t.Fatalf("search %d: got %+v, %v; want a proof without a recovery time", search, a, err)
 		}
 		work[search] = spent
@@ -91,7 +91,8 @@ func TestTheRecoveryTimeGetsOnlyItsPartOfTheEffort(t *testing.T) {
 	if brief <= 0 || brief > effort*meter.Second/6 {
 		t.Errorf("the brief search adds the work %d", brief)
 	}
-	if work[decide.SkipRecovery] > effort*meter.Second/2 || work[decide.FullRecovery] < effort*meter.Second {
+	full := work[decide.FullRecovery] // it ends early if it has no prospect
+	if work[decide.SkipRecovery] > effort*meter.Second/2 || full < work[decide.BriefRecovery] || full > 3*effort*meter.Second/2 {
 		t.Errorf("the searches take %v", work)
 	}
 }

@@ -14,6 +14,7 @@ import (
 // gives the same violation. Every other printed command is valid. It writes its files to dir.
 func Replay(main Main, dir string) Law {
 	check := func(t *trial) {
+		t.meant = true
 		if t.load(t.program) == nil {
 			return
 		}
