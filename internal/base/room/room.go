@@ -11,8 +11,8 @@ func For[T any](list []T, n int) []T {
 	return list
 }
 
-// IfLong is like For, but leaves a short list to append. It suits lists of which there are so many that their
-// unused capacity adds up.
+// IfLong is like For, but returns a short list unchanged, so that append grows it. Use it if there are many
+// lists, because the spare capacity that For reserves would add up.
 func IfLong[T any](list []T, n int) []T {
 	if len(list) < 1<<16 {
 		return list
