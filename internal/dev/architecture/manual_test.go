@@ -127,8 +127,8 @@ func (in *inventory) problems(page string) (list []string) {
 }
 
 // A program that follows the manual must keep working, so a test must use each name that it shows. This check
-// compares only words; the tests that it finds check the behaviour. The tables of docs/json.md are generated from
-// the schema, and TestOutputFitsSchema requires each of their keys in some output.
+// compares only words; the tests that it finds check the behaviour. The keys of molly schema are part of the
+// manual too, and TestOutputFitsSchema requires each of them in some output.
 func TestManualIsExercised(t *testing.T) {
 	in := &inventory{owners: map[string]bool{}, aliases: map[string]string{}, defined: map[string]bool{}, mentions: map[string]bool{}}
 	for _, file := range allSources(t) {

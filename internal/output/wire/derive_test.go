@@ -20,7 +20,7 @@ import (
 	"molly/dedalus/datalog"
 )
 
-var update = flag.Bool("update", false, "rewrite schema.json, and the tables in docs/json.md")
+var update = flag.Bool("update", false, "rewrite schema.json")
 
 // schema is the subset of JSON Schema that the types need.
 type schema struct {
@@ -295,7 +295,8 @@ func derive(t *testing.T) *derivation {
 	return d
 }
 
-// The embedded schema matches the Go types.
+// The embedded schema matches the Go types. It is the only reference for the keys, so [derive] fails if a type or a
+// field has no comment.
 func TestSchema(t *testing.T) {
 	d := derive(t)
 	text, err := json.MarshalIndent(d.defs, "", "  ")
