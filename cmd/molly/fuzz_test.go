@@ -13,10 +13,10 @@ import (
 
 const fuzzTable = "| Target | Run | Events | External events |"
 
-// The run counts in docs/measurements.md match campaigns with each sample's own plan.
+// The run counts in docs/internals/benchmarks.md match campaigns with each sample's own plan.
 func TestFuzzTable(t *testing.T) {
-	const file = "../../docs/measurements.md"
-	page := readPage(t, "docs/measurements.md")
+	const file = "../../docs/internals/benchmarks.md"
+	page := readPage(t, "docs/internals/benchmarks.md")
 	table := rows(t, page, fuzzTable)
 	if len(table) < 14 {
 		t.Errorf("only %d rows", len(table))

@@ -27,7 +27,7 @@ type usage struct {
 	peak    int64   // resident memory, in KiB
 }
 
-// BenchmarkGrowth prints the table of docs/measurements.md. It fails if a growth exceeds twice its target.
+// BenchmarkGrowth prints the table of docs/internals/benchmarks.md. It fails if a growth exceeds twice its target.
 func BenchmarkGrowth(b *testing.B) {
 	install(b)
 	report := table.NewWriter()
