@@ -12,7 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/datalog"
 	"molly/internal/decide/doubt"
-	"molly/internal/decide/lint"
+	"molly/internal/lint"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/expect"

@@ -2,7 +2,7 @@ package provenance
 
 import (
 	"molly/eval"
-	"molly/internal/explain/linear"
+	"molly/internal/facts/linear"
 )
 
 // unordered explains a violation of linearizability by its calls and returns, instead of by the monitor's

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // turnReasons returns the waiting messages and inputs that decide whether a message is handled. They

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"math/big"
 
-	"molly/eval/circuit/bdd"
 	"molly/failure"
+	"molly/internal/bdd"
 )
 
 // Chance is the probability of a violation, assuming independent faults.

@@ -8,7 +8,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/verify/internal/renaming"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // maxRenamings limits the symmetries that are tried on a scenario. If the group is larger, several

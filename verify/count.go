@@ -5,8 +5,8 @@ import (
 	"math/big"
 
 	"molly/eval/circuit"
-	"molly/eval/circuit/bdd"
 	"molly/failure"
+	"molly/internal/bdd"
 )
 
 // Tally counts the scenarios that violate the invariant.

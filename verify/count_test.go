@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"molly/eval"
-	"molly/eval/circuit/bdd"
 	"molly/failure"
+	"molly/internal/bdd"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 )
@@ -127,7 +127,7 @@ func countProblem(task randprog.Task, o Options, tally *Tally, counted error, ra
 			return fmt.Sprintf("%v violate it by faults, want %v", tally.Violating, want)
 		}
 	}
-	if !task.Spec.Classic() { // eval/circuit/bdd tests the probabilities of the other fault kinds
+	if !task.Spec.Classic() { // internal/bdd tests the probabilities of the other fault kinds
 		return ""
 	}
 	p, err := tally.Function.Probability(ctx, rates)

@@ -12,7 +12,7 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // wideSpec returns a random failure model with few scenarios, drawing from all fault kinds.

@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // orbit returns the images of sc under the program's symmetries, sorted. Without Options.Group it

@@ -13,7 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // Groups partition the counterexamples: renaming the representatives yields each exactly once, and

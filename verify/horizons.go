@@ -9,7 +9,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // Horizons verifies one program under many failure models that differ in EOT, EFF, Crashes and

@@ -8,9 +8,9 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/eval/circuit"
-	"molly/eval/circuit/bdd"
 	"molly/failure"
 	"molly/hazard"
+	"molly/internal/bdd"
 	"molly/provenance"
 )
 

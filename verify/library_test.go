@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
-	"molly/eval/circuit/bdd"
+	"molly/internal/bdd"
 	"molly/internal/dev/bundled"
 	"molly/internal/dev/tier"
 	"molly/protocols"

@@ -6,7 +6,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval/circuit"
 	"molly/verify/internal/renaming"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // A queue takes the smallest message by default, so renaming nodes does not map scenarios to scenarios.

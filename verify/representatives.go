@@ -8,7 +8,7 @@ import (
 	"molly/eval/circuit"
 	"molly/failure"
 	"molly/hazard"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // representatives holds one possible violation per orbit of the program's symmetry group. If a

@@ -10,7 +10,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // search is the state shared by all strategies.

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
-	"molly/eval/circuit/bdd"
+	"molly/internal/bdd"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/output/text"

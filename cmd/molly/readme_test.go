@@ -394,13 +394,13 @@ func testCommand(t *testing.T, command string) {
 func TestNamedTests(t *testing.T) {
 	var sources strings.Builder
 	for _, room := range []string{
-		"eval/circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry",
+		"internal/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/internal/symmetry",
 		"verify", "verify/prove", "internal/proof/search/interleave",
 		"internal/proof/trusted/translate", "internal/proof/validate",
 		"provenance", "internal/explain/story", "internal/spec/obligation",
 		"eval/internal/mutex", "internal/dev/sugar",
 		"internal/dev/laws", "explore", "node/session", "dedalus", "eval/circuit", "internal/base/cdcl",
-		"internal/decide/tolerance", "internal/explain/linear", "internal/explain/support",
+		"internal/decide/tolerance", "internal/facts/linear", "internal/explain/support",
 		"internal/decide", "internal/runs/guided", "internal/runs/machine", "history", "cmd/molly",
 	} {
 		files, err := filepath.Glob(filepath.Join("../..", room, "*_test.go"))

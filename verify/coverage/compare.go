@@ -8,7 +8,7 @@ import (
 	"molly/eval"
 	"molly/eval/circuit"
 	"molly/failure"
-	"molly/verify/internal/mutate"
+	"molly/internal/decide/mutate"
 )
 
 // classify compares each surviving mutant with the original under the same faults.

@@ -7,8 +7,8 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
+	"molly/internal/decide/mutate"
 	"molly/verify"
-	"molly/verify/internal/mutate"
 )
 
 // DefaultExtraRounds is the default of Options.ExtraRounds.

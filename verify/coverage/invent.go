@@ -13,8 +13,8 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/decide/mutate"
 	"molly/verify"
-	"molly/verify/internal/mutate"
 )
 
 // Deletions cannot invent data, so they miss a lacking validity property. The mutants of this file

@@ -10,7 +10,7 @@ import (
 	"molly/internal/proof/search/explicit"
 	"molly/internal/proof/trusted/translate"
 	"molly/verify/internal/renaming"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // maxRotations limits the symmetries other than transpositions that are tried on each state.

@@ -9,7 +9,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
-	"molly/verify/internal/mutate"
+	"molly/internal/decide/mutate"
 )
 
 // This file has the edits that add, delete or change whole clauses.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"molly/failure"
-	"molly/verify/internal/mutate"
+	"molly/internal/decide/mutate"
 )
 
 // faultFree returns the inputs of the counterexample and of random scenarios, without their faults.

@@ -8,7 +8,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
-	"molly/verify/internal/mutate"
+	"molly/internal/decide/mutate"
 )
 
 // generator lists the candidate edits. This file has the edits within one rule.

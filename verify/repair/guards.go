@@ -10,8 +10,8 @@ import (
 	"molly/eval"
 	"molly/eval/circuit"
 	"molly/failure"
+	"molly/internal/decide/mutate"
 	"molly/verify"
-	"molly/verify/internal/mutate"
 )
 
 // The limits on reference runs, on which an edited program is compared with the original.

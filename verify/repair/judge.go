@@ -8,8 +8,8 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/decide/mutate"
 	"molly/verify"
-	"molly/verify/internal/mutate"
 )
 
 // editEffort is the effort for verifying one edit without bounds.

@@ -9,7 +9,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/eval/circuit"
-	"molly/verify/internal/mutate"
+	"molly/internal/decide/mutate"
 )
 
 // This file rejects edits that give a keyed relation several values for one key.

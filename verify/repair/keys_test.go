@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/decide/mutate"
 	"molly/verify"
-	"molly/verify/internal/mutate"
 )
 
 // Sampled runs can miss a conflict, so the solver must find it, and only if it is reachable.

@@ -7,7 +7,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
-	"molly/verify/internal/mutate"
+	"molly/internal/decide/mutate"
 )
 
 // This file rejects edits that shrink the model. A spec keeps its state finite with comparisons

@@ -10,10 +10,10 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/syntax"
 	"molly/failure"
+	"molly/internal/decide/mutate"
 	"molly/internal/explain/cause"
 	"molly/internal/explain/waits"
 	"molly/verify"
-	"molly/verify/internal/mutate"
 	"molly/verify/prove"
 )
 

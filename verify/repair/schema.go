@@ -6,7 +6,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/internal/base/lazy"
-	"molly/verify/internal/mutate"
+	"molly/internal/decide/mutate"
 )
 
 // sort identifies columns that hold the same kind of value, such as terms or node names. Edits

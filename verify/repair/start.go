@@ -9,8 +9,8 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/decide/mutate"
 	"molly/verify"
-	"molly/verify/internal/mutate"
 )
 
 // This file starts a search from a counterexample. One that a random run has found can have far more rounds

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"molly/internal/base/within"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/support"
+	"molly/internal/facts"
 	"molly/provenance"
 	"molly/viz"
 	"molly/viz/lineage"

@@ -8,7 +8,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 	"molly/provenance"
 	"molly/viz"
 )

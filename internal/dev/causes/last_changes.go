@@ -5,8 +5,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // lastChanges checks that the outline and the cause of a stuck run show where it went wrong. It finds those

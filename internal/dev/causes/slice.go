@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"molly/failure"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 )
 
 // slice checks that the shown part of a run has every fault and input, the send of each receipt, and

@@ -6,10 +6,10 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/waiver"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 )
 
 // checkedTurns are the turns of the loop in which a lift is repeated. Package waits uses 0 and 3.

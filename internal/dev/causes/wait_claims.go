@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 	"molly/provenance"
 )
 

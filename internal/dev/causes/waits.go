@@ -6,9 +6,9 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 )
 
 // waits checks that each wait leads to the violation and to the fault behind it, and that the lineage has

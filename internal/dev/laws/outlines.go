@@ -4,8 +4,8 @@ import (
 	"molly"
 	"molly/dedalus/datalog"
 	"molly/internal/dev/causes"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/outline"
+	"molly/internal/facts"
 )
 
 // Outlines is the law that an outline replays. Its changes give exactly the run's tuples of its

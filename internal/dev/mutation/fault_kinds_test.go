@@ -69,9 +69,9 @@ var wide = []mutant{
 		packages: "./failure",
 	},
 	{
-		name: "a node that comes back counts twice, in counting", file: "eval/circuit/bdd/status.go",
+		name: "a node that comes back counts twice, in counting", file: "internal/bdd/status.go",
 		old: "case crashes+outages > s.spec.Crashes,", new: "case crashes+2*outages > s.spec.Crashes,",
-		packages: "./eval/circuit/bdd",
+		packages: "./internal/bdd",
 	},
 	{
 		name: "a node that comes back is not counted among those that do", file: "hazard/cnf/admissible.go",

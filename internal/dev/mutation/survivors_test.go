@@ -5,9 +5,9 @@ func orderOperators() []mutant {
 	var list []mutant
 	for _, op := range []string{"Less", "LessEqual", "Greater", "GreaterEqual"} {
 		list = append(list, mutant{
-			name: "symmetry does not count as an order comparison: " + op, file: "verify/symmetry/ordered.go",
+			name: "symmetry does not count as an order comparison: " + op, file: "verify/internal/symmetry/ordered.go",
 			old: "l.Op != datalog.NotEqual\n", new: "l.Op != datalog.NotEqual && l.Op != datalog." + op + "\n",
-			packages: "./verify/symmetry ./verify",
+			packages: "./verify/internal/symmetry ./verify",
 		})
 	}
 	return list
@@ -16,19 +16,19 @@ func orderOperators() []mutant {
 // byHand lists mutants that once survived the tests, and similar ones.
 var byHand = []mutant{
 	{
-		name: "symmetry does not count max as an order comparison", file: "verify/symmetry/ordered.go",
+		name: "symmetry does not count max as an order comparison", file: "verify/internal/symmetry/ordered.go",
 		old: "t.Aggregate == datalog.Max {\n\t\t\tall", new: "false {\n\t\t\tall",
-		packages: "./verify/symmetry",
+		packages: "./verify/internal/symmetry",
 	},
 	{
-		name: "symmetry does not count min as an order comparison", file: "verify/symmetry/ordered.go",
+		name: "symmetry does not count min as an order comparison", file: "verify/internal/symmetry/ordered.go",
 		old: "if t.Aggregate == datalog.Min || t.Aggregate == datalog.Max {\n\t\t\tall", new: "if t.Aggregate == datalog.Max {\n\t\t\tall",
-		packages: "./verify/symmetry",
+		packages: "./verify/internal/symmetry",
 	},
 	{
-		name: "symmetry does not look at programs that have max alone", file: "verify/symmetry/ordered.go",
+		name: "symmetry does not look at programs that have max alone", file: "verify/internal/symmetry/ordered.go",
 		old: "t.Aggregate == datalog.Max {\n\t\t\t\treturn true", new: "false {\n\t\t\t\treturn true",
-		packages: "./verify/symmetry",
+		packages: "./verify/internal/symmetry",
 	},
 	{
 		name: "a counterexample is one for all larger cells, though a number does not fit there", file: "sweep/grid.go",

@@ -9,8 +9,8 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 	"molly/provenance"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // Action is what a [Row] does with its tuple. The values appear in JSON.

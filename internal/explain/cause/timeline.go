@@ -9,9 +9,9 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 )
 
 const (

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 )
 
 // addContext completes what each milestone cites, and removes what the author hides. A step of the conflict

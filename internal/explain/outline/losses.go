@@ -6,8 +6,8 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // maxReruns limits the lost messages that an outline tests. Beyond it, a fault names all of its own.

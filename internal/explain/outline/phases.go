@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // Changes returns the changes of the vocabulary in the order in which they take effect. A claim

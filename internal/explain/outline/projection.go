@@ -5,9 +5,9 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/explain/facts"
-	"molly/internal/explain/linear"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
+	"molly/internal/facts/linear"
 )
 
 // project creates the milestones that do not depend on the others.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 )
 
 // addWaits adds the last changes of a stuck run, its waits, and the events that failed to end them.

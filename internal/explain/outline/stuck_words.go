@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/waits"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 )
 
 // Stuck writes what a run waits for, and since when.

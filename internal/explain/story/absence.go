@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waits"
+	"molly/internal/facts"
 )
 
 // followAbsences adds the guard that withholds each absent tuple on which the conflict depends, if a rerun

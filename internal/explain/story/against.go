@@ -8,7 +8,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // Decision is the step of a violation's cause that a fixed program takes differently, even if the

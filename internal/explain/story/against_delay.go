@@ -7,7 +7,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // catchUpRounds is how long a fixed program has to take a step late, in addition to twice its longest timer.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // refusal returns the guard by which the other run does not take one of a side's steps, or nil.

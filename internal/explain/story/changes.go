@@ -6,7 +6,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // gain returns the step since which a fact of a source relation has held.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // Charted lists the steps of the run that a chart draws, without the changes of some relations. A step

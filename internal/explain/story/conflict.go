@@ -6,7 +6,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // findConflict finds the tuples of the protocol, present or absent, that violate the invariant.

@@ -6,7 +6,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // A deadline is a stored value that a rule compares with a clock. A view that reads one begins or ends

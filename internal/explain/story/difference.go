@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // The sides of a comparison.

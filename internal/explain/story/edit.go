@@ -9,7 +9,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/lazy"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // Selector names steps by their relation, and optionally by node and rounds: had, had@10,

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // findEndings records each change that replaces or deletes a shown tuple, if a figure has the step of

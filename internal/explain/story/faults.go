@@ -7,7 +7,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // comparisonWork limits the runs with which a story compares its own.

@@ -6,7 +6,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // firing is a rule of the source program with the bindings by which it derives a tuple. Only an

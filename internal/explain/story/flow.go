@@ -6,7 +6,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // cell is one column of a fact.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // Line is a part of a moment that the cause prints, with the later ones for which it stands. Most moments

@@ -8,7 +8,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // Index turns the facts of a run into steps, and finds what each step reads. It creates each step

@@ -4,8 +4,8 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waits"
+	"molly/internal/facts"
 )
 
 // Kind is the kind of a [Step]. Within a round, a node's steps are in this order.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waits"
+	"molly/internal/facts"
 )
 
 // findLastChanges finds where a stuck run went wrong. Such a run stays in one state, so these steps are the

@@ -7,7 +7,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // arrival identifies the deliveries of a tuple from one sender at one time.

@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // MissedChances returns the events that failed to change the state behind a wait, unless a wait restates

@@ -7,7 +7,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // Moment is what one node does in one round. Its content depends only on that step of the node.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/linear"
+	"molly/internal/facts/linear"
 )
 
 // findOrderConflict makes the operations without a valid order the conflict, beginning with the wrong result.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // overrides returns the deletions of a round that a new insertion overrides. Such a round changes

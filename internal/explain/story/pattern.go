@@ -8,7 +8,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // pattern is what a cause states about a moment, with its numbers taken out. Moments with equal

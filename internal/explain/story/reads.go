@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // reads is what a derivation depends on, with its views and helpers looked through.

@@ -6,8 +6,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/support"
+	"molly/internal/facts"
 )
 
 // Redundancy states which of a group of messages a goal needs, if it relies on their route and branch.

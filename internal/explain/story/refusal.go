@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // remarksOn returns the guards that refuse an event, and the tuples that a rule keeps because of it.

@@ -2,7 +2,7 @@ package story
 
 import (
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // isRenewed reports whether a fact is a view that has held in every round. The messages by which it holds,

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // A run is long if its cause would take more than longRun rows of text, at about stepsPerRow steps

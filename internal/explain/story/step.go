@@ -6,7 +6,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // Step is one thing that a node does, or fails to do, in one round. It has the fields that several

@@ -9,9 +9,9 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
-	"molly/internal/explain/linear"
 	"molly/internal/explain/waits"
+	"molly/internal/facts"
+	"molly/internal/facts/linear"
 )
 
 // The levels of the steps of a derivation. Higher levels are further from these.

@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // A timer is one step, its timeout. The story does not look into the rules that count its rounds.

@@ -4,7 +4,7 @@ import (
 	"math/big"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // trail is a list of firings that never changes. A view shares the trails of its premises, because copies

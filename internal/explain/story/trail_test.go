@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 func TestTrailsAgreeWithLists(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // underwayFor returns a message that would get a rule past its guard, or nil.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"molly/failure"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waits"
+	"molly/internal/facts"
 )
 
 // findWaits explains what a run without progress waits for.

@@ -8,8 +8,8 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waiver"
+	"molly/internal/facts"
 )
 
 const (

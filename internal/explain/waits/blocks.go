@@ -7,7 +7,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // A block is a guard at which the state of a node alone stops a rule on the way to an absent tuple. The way

@@ -5,8 +5,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waiver"
+	"molly/internal/facts"
 )
 
 // guard is a premise of the source that alone fails in some rule instances of the last turn.

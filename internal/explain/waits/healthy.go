@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // healthyPart divides the work, to give the most that the search for a healthy run takes.

@@ -3,8 +3,8 @@ package waits
 import (
 	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waiver"
+	"molly/internal/facts"
 	"molly/internal/spec/counter"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 	"molly/internal/spec/obligation"
 )
 

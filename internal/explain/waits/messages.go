@@ -6,8 +6,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waiver"
+	"molly/internal/facts"
 )
 
 // maxDeliveries limits the messages of one relation that are tested.

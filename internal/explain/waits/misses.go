@@ -7,7 +7,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // maxNeeds limits the search for near misses, which a rule that counts down would make endless.

@@ -9,8 +9,8 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waiver"
+	"molly/internal/facts"
 	"molly/internal/spec/obligation"
 )
 

@@ -4,7 +4,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // lookupWork is the work of finding one derivation or attempt.

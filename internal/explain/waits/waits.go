@@ -25,8 +25,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waiver"
+	"molly/internal/facts"
 )
 
 // Test is the evidence for a wait.

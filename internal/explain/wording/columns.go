@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // call writes some columns of a tuple, or fills the template of its relation.

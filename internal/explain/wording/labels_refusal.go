@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // refusal writes a refusal, or several messages that a node ignores for the same reason.

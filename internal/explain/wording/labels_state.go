@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // longestReplacement is the most characters for which an ordinary change shows the old values.

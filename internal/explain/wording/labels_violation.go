@@ -8,8 +8,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/internal/base/numeral"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // Violation writes the name of the invariant and the conflict, or returns "" if there is none.

@@ -8,8 +8,8 @@ import (
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // narrator writes the phrases of moments.

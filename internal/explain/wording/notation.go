@@ -7,8 +7,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/internal/base/numeral"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // tuple writes a tuple in the text about a node.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
-	"molly/internal/explain/linear"
+	"molly/internal/facts/linear"
 )
 
 // Unordered lists the operations without a valid order, and the reason, or returns "".

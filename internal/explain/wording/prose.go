@@ -8,8 +8,8 @@ import (
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // Prose describes steps in sentences, for the cause text. [Labeler] is its counterpart for figures.

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"molly/internal/base/numeral"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // receipts describes the messages that a node reads, with one phrase for equal replies. A refusal names

@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"molly/internal/base/numeral"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/facts"
 )
 
 // Repetition describes the later moments for which a line stands, or returns "".

@@ -10,7 +10,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // Template is a label for the tuples of a relation: texts, with the value of a column between each two.

@@ -22,8 +22,8 @@ import (
 	"molly/dedalus/highlight"
 	"molly/docs"
 	"molly/internal/base/lazy"
-	"molly/internal/base/viewer"
 	"molly/internal/front/skeleton"
+	"molly/internal/output/htmlview"
 )
 
 //go:embed assets
@@ -39,12 +39,12 @@ var scripts = []string{
 // sets one.
 func Page(m Module) []byte {
 	var script strings.Builder
-	script.WriteString(viewer.Script)
+	script.WriteString(htmlview.Script)
 	for _, name := range scripts {
 		script.WriteString(asset(name) + "\n")
 	}
 	parts := map[string]string{
-		"style": highlight.Style + viewer.Style + asset("style.css"), "help": asset("help.html"), "version": m.Version, "first": "",
+		"style": highlight.Style + htmlview.Style + asset("style.css"), "help": asset("help.html"), "version": m.Version, "first": "",
 		"blank": skeleton.Text("program"), "go": m.Glue, "worker": asset("worker.js"), "script": script.String(),
 		"notices": html.EscapeString(docs.Notices),
 		"packed":  base64.StdEncoding.EncodeToString(m.Packed),

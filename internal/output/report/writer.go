@@ -8,7 +8,7 @@ import (
 
 	"molly/dedalus/highlight"
 	"molly/internal/base/atomicfile"
-	"molly/internal/base/viewer"
+	"molly/internal/output/htmlview"
 	"molly/viz"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -167,7 +167,7 @@ func (w *Writer) Close(r Report) error {
 	for _, f := range []struct {
 		name    string
 		content []byte
-	}{{"style.css", []byte(style + "\n" + viewer.Style + highlight.Style)}, {"script.js", []byte(viewer.Script + script)}, {"index.html", page}} {
+	}{{"style.css", []byte(style + "\n" + htmlview.Style + highlight.Style)}, {"script.js", []byte(htmlview.Script + script)}, {"index.html", page}} {
 		if err := w.folder.Write(f.name, f.content); err != nil {
 			return err
 		}

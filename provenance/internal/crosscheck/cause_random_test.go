@@ -15,8 +15,8 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/cause"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/waits"
+	"molly/internal/facts"
 	"molly/provenance"
 )
 

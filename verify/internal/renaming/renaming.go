@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // List returns up to limit elements of a group other than the identity, generators first.

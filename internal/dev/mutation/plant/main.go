@@ -26,8 +26,8 @@ import (
 )
 
 var defaultPackages = []string{
-	"verify/symmetry", "internal/proof/trusted/certify", "verify", "eval/...", "hazard/...",
-	"sweep", "provenance", "eval/circuit/bdd", "verify/expect", "internal/output/asp", "viz/...",
+	"verify/internal/symmetry", "internal/proof/trusted/certify", "verify", "eval/...", "hazard/...",
+	"sweep", "provenance", "internal/bdd", "verify/expect", "internal/output/asp", "viz/...",
 }
 
 type options struct {

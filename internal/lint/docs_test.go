@@ -8,13 +8,13 @@ import (
 	"testing"
 
 	"molly/dedalus"
-	"molly/internal/decide/lint"
+	"molly/internal/lint"
 )
 
 // sections maps each code in docs/lint.md to the programs before and after each of its diffs.
 func sections(t *testing.T) map[string][]string {
 	t.Helper()
-	page, err := os.ReadFile("../../../docs/lint.md")
+	page, err := os.ReadFile("../../docs/lint.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -88,7 +88,7 @@ func TestEveryOrderPins(t *testing.T) {
 
 // A case in which a false symmetry would hide the only counterexample.
 func TestOrderCase(t *testing.T) {
-	src, err := os.ReadFile("../../cmd/molly/testdata/cases/symmetry-order.ded")
+	src, err := os.ReadFile("../../../cmd/molly/testdata/cases/symmetry-order.ded")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
-	"molly/verify/internal/mutate"
+	"molly/internal/decide/mutate"
 )
 
 // An edit of one premise must leave the other premises and the rule's limit in place.

@@ -1,15 +1,15 @@
-// Package viewer holds the script and the style that the HTML report and the playground share:
+// Package htmlview holds the script and the style that the HTML report and the playground share:
 // filters for nodes and relations, the view in the URL, and the layout of terminal text.
-package viewer
+package htmlview
 
 import _ "embed"
 
 // Script defines the global object viewer.
 //
-//go:embed viewer.js
+//go:embed htmlview.js
 var Script string
 
 // Style goes with Script.
 //
-//go:embed viewer.css
+//go:embed htmlview.css
 var Style string

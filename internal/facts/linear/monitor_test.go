@@ -13,7 +13,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/volume"
-	"molly/internal/explain/linear"
+	"molly/internal/facts/linear"
 )
 
 const rounds = 8

@@ -6,7 +6,7 @@ import (
 
 	"molly/eval"
 	"molly/internal/dev/runs"
-	"molly/internal/explain/facts"
+	"molly/internal/facts"
 )
 
 // In register, b accepts version 2 at time 2, and rejects version 1 at time 3.

@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus"
 	"molly/internal/dev/pairs"
-	"molly/verify/symmetry"
+	"molly/verify/internal/symmetry"
 )
 
 // Two nodes with the same rules are symmetric unless a setting names one of them.

@@ -9,8 +9,8 @@ import (
 
 	"molly/dedalus"
 	"molly/eval"
-	"molly/internal/decide/lint"
 	"molly/internal/dev/randprog"
+	"molly/internal/lint"
 )
 
 // No input makes lint panic, and each finding has a known code and a valid position.
