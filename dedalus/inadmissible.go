@@ -5,7 +5,6 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/spec/admissible"
 )
 
 const (
@@ -24,7 +23,7 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 		d.Harmless = p.switchesOff(kind, spec)
 		list = append(list, d)
 	}
-	for _, e := range admissible.Excluded(spec, s.Nodes) {
+	for _, e := range spec.Exclusions(s.Nodes) {
 		warn(e.Kind, e.Reason)
 	}
 	if spec.Restarts == 0 && slices.ContainsFunc(p.program.Relations, func(r datalog.Relation) bool { return r.SyncedBy != "" }) {

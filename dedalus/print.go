@@ -9,7 +9,7 @@ import (
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/lower"
 	"molly/dedalus/syntax"
-	"molly/internal/spec/frozen"
+	"molly/protocols"
 )
 
 // String returns the program as Dedalus text, one clause per line, in source order with includes
@@ -85,7 +85,7 @@ func (p *Program) namesakes(s Source) map[string]string {
 	renamed := map[string]string{}
 	for _, other := range p.sources {
 		for _, name := range strings.Fields(other.confined) {
-			if !s.bundled || other.Name == s.Name || frozen.Imports(s.Name, name) {
+			if !s.bundled || other.Name == s.Name || protocols.Imports(s.Name, name) {
 				continue
 			}
 			unused := name + "_"

@@ -10,7 +10,7 @@ import (
 	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 	"molly/internal/base/textfile"
-	"molly/internal/spec/frozen"
+	"molly/protocols"
 )
 
 // Source is a source file of a program.
@@ -66,7 +66,7 @@ func newSource(s Source, f directory) *source {
 func (f fileRef) source(text string, named bool) Source {
 	s := Source{Name: f.path, Named: named, Text: text, Library: f.library != nil}
 	if s.Library {
-		s.bundled = frozen.Is(f.path, text)
+		s.bundled = protocols.IsBundled(f.path, text)
 	} else {
 		s.Path = f.real()
 	}

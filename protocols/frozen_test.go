@@ -52,7 +52,7 @@ func TestBundledSpecsAreFrozen(t *testing.T) {
 	}
 }
 
-// In a copy, every constant is visible everywhere. A difference means that package frozen lacks an import.
+// In a copy, every constant is visible everywhere. A difference means that imports.go lacks an entry.
 func TestBundledSpecsMeanTheSameAsTheirCopies(t *testing.T) {
 	copies := fstest.MapFS{}
 	for path, text := range bundledTexts(t) {
@@ -63,7 +63,7 @@ func TestBundledSpecsMeanTheSameAsTheirCopies(t *testing.T) {
 		copied, _ := dedalus.Loader{Library: copies}.LoadShipped(spec.Name)
 		if bundled == nil || copied == nil || bundled.String() != copied.String() {
 			t.Errorf("%s differs from its copy, with the diagnostics %v.\n"+
-				"List each constant that a file reads from another one in internal/spec/frozen.", spec.Name, problems)
+				"List each constant that a file reads from another one in imports.go.", spec.Name, problems)
 		}
 	}
 }

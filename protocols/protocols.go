@@ -4,6 +4,8 @@
 // Each protocol begins with a comment that has its title on the first line, then a directive with
 // an interesting failure model, then a description. Files without a directive are include files.
 // The directives of the series consensus leave EOT and EFF to Molly.
+//
+// Users include these specs and store certificates for them, so a test pins the identity of each file.
 package protocols
 
 import (

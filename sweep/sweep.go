@@ -12,7 +12,6 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/decide"
-	"molly/internal/spec/admissible"
 	"molly/internal/spec/implies"
 	"molly/verify"
 	"molly/verify/prove"
@@ -155,7 +154,7 @@ func (s *Sweep) scenarios(ctx context.Context, spec failure.Spec) *big.Int {
 		return nil
 	}
 	spec.Inputs = listed.Choices()
-	return admissible.CountBriefly(spec, nodes)
+	return spec.CountBriefly(nodes)
 }
 
 // source returns the program whose inputs can be listed for other bounds.

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"molly/internal/base/meter"
-	"molly/internal/spec/admissible"
 )
 
 // The work of listing one scenario, of comparing it with its renamings, and of one fact or rule
@@ -38,7 +37,7 @@ func (c *enumerationCost) refine(ctx context.Context, w *World) {
 	run := firingWork * int64(w.free.Firings()+w.free.Facts())
 	switch {
 	case c.scenarios == 0:
-		n, few := admissible.AtMost(w.options.Spec, w.options.Nodes, 1<<32-1)
+		n, few := w.options.Spec.CountUpTo(w.options.Nodes, 1<<32-1)
 		if !few {
 			c.next = never
 			return

@@ -7,7 +7,6 @@ import (
 
 	"molly/eval"
 	"molly/internal/base/memlimit"
-	"molly/internal/spec/admissible"
 )
 
 // errExecutionLimit ends a search at Options.MaxExecutions.
@@ -21,8 +20,8 @@ func (s *search) finish(err error) (*Verdict, error) {
 	}
 	if !s.options.verdictOnly {
 		spec, nodes := s.options.Spec, s.options.Nodes
-		v.Scenarios = admissible.Count(s.ctx, spec, nodes)
-		v.Combinations = admissible.Combinations(s.ctx, spec, len(nodes))
+		v.Scenarios = spec.CountForVerdict(s.ctx, nodes)
+		v.Combinations = spec.CombinationsForVerdict(s.ctx, len(nodes))
 	}
 	for _, q := range s.asked {
 		size, stats := &v.Size.Question, q.Stats()

@@ -5,7 +5,6 @@ import (
 
 	"molly/internal/base/numeral"
 	"molly/internal/front/terminal"
-	"molly/internal/spec/admissible"
 	"molly/verify"
 )
 
@@ -51,7 +50,7 @@ func expected(o verify.Options) int64 {
 	case o.Strategy == verify.Random:
 		return verify.DefaultMaxExecutions
 	case o.Strategy == verify.Exhaustive:
-		if n, few := admissible.AtMost(o.Spec, o.Nodes, limit); few {
+		if n, few := o.Spec.CountUpTo(o.Nodes, limit); few {
 			return n
 		}
 	}

@@ -17,7 +17,6 @@ import (
 	"molly/internal/front/grid"
 	"molly/internal/front/proving"
 	"molly/internal/front/terminal"
-	"molly/internal/output/searches"
 	"molly/internal/output/text"
 	"molly/internal/output/wire"
 	"molly/verify"
@@ -171,7 +170,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	code := f.code(ctx, a.Proof)
 	err = f.print(e, a)
 	if err == nil && f.verbose && !f.sources.json {
-		err = searches.Write(&e.Out, t.trace)
+		err = text.Searches(&e.Out, t.trace)
 	}
 	return cmp.Or(err, ended(code))
 }
@@ -232,7 +231,7 @@ func (f *proveFlags) print(e *session, a *proving.Attempt) error {
 	if f.sources.json {
 		out := a.Document()
 		out.Certificate, out.Warnings = c.json(), wire.Diagnostics(e.Raise(e.warnings))
-		out.Searches = searches.Of(e.trace)
+		out.Searches = wire.SearchesOf(e.trace)
 		return wire.Encode(&e.Out, out)
 	}
 	proof := a.Proof

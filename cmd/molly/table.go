@@ -19,7 +19,6 @@ import (
 	"molly/internal/front/grid"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
-	"molly/internal/output/searches"
 	"molly/internal/output/text"
 	"molly/internal/output/wire"
 	"molly/verify/prove"
@@ -233,7 +232,7 @@ func (r *tableRun) print(ctx context.Context) error {
 		}
 	}
 	if r.verbose {
-		return searches.Write(&r.Out, r.trace)
+		return text.Searches(&r.Out, r.trace)
 	}
 	return nil
 }

@@ -28,8 +28,6 @@ import (
 	"molly/internal/front/process"
 	"molly/internal/front/shardfile"
 	"molly/internal/output/junit"
-	"molly/internal/output/junit/traces"
-	"molly/internal/output/junit/verdicts"
 	"molly/internal/output/text"
 	"molly/internal/output/wire"
 	"molly/verify/expect"
@@ -325,7 +323,7 @@ func (f *testFlags) junitReport(found outcomes) junit.Suites {
 	again := func(x expect.Tested, r expect.Result) string {
 		return text.TestCommand(x.File, f.sources.include, r)
 	}
-	suites := append(verdicts.Suites(found.tested, again), traces.Suites(found.replayed, text.ReplayCommand)...)
+	suites := append(junit.OfExpectations(found.tested, again), junit.OfTraces(found.replayed, text.ReplayCommand)...)
 	report := junit.Suites{Name: "molly test"}
 	report.Add(failChanges(suites, found.changes)...)
 	return report

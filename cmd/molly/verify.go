@@ -18,7 +18,7 @@ import (
 	"molly/internal/front/verification"
 	"molly/internal/front/watch"
 	"molly/internal/output/sample"
-	"molly/internal/output/searches"
+	"molly/internal/output/text"
 	"molly/verify"
 )
 
@@ -158,7 +158,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		err = r.lookFurther(ctx, code)
 	}
 	if err == nil && f.verbose && t.Output.Format == cli.Text {
-		err = searches.Write(&t.Out, t.trace)
+		err = text.Searches(&t.Out, t.trace)
 	}
 	return cmp.Or(err, ended(code))
 }

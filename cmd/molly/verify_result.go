@@ -8,7 +8,6 @@ import (
 	"molly/internal/base/worktrace"
 	"molly/internal/front/cli"
 	"molly/internal/front/verification"
-	"molly/internal/output/searches"
 	"molly/internal/output/summary"
 	"molly/internal/output/text"
 	"molly/internal/output/wire"
@@ -79,7 +78,7 @@ func (r *report) json(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	out.Searches = searches.Of(r.trace)
+	out.Searches = wire.SearchesOf(r.trace)
 	return wire.Encode(&r.Out, out)
 }
 

@@ -89,31 +89,6 @@ func (c *Clause) Problem() *Problem {
 	return c.problem
 }
 
-// Comments returns the comments inside the clause.
-func (c *Clause) Comments() []Token {
-	all := slices.Clone(c.file.Tokens[c.First:c.Last])
-	return slices.DeleteFunc(all, func(t Token) bool { return t.Type != Comment })
-}
-
-// Doc returns the comments right above the clause: each begins a line, and no blank line is between
-// them and the clause.
-func (c *Clause) Doc() []Token {
-	tokens, i := c.file.Tokens, c.First
-	for i > 0 && tokens[i-1].Type == Comment && c.file.StartsLine(i) && c.file.BlankLines(i) == 0 && c.file.StartsLine(i-1) {
-		i--
-	}
-	return tokens[i:c.First]
-}
-
-// Trailing returns the comments that follow the clause on its last line.
-func (c *Clause) Trailing() []Token {
-	tokens, i := c.file.Tokens, c.Last
-	for i < len(tokens) && tokens[i].Type == Comment && !c.file.StartsLine(i) {
-		i++
-	}
-	return tokens[c.Last:i]
-}
-
 // StartsLine reports whether token i is the first one of its line.
 func (f *File) StartsLine(i int) bool {
 	if i == 0 {

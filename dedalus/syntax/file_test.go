@@ -13,30 +13,6 @@ q(X) :- // why
 	p(X);
 r(`
 
-func values(list []Token) string {
-	s := ""
-	for _, t := range list {
-		s += "[" + t.Value + "]"
-	}
-	return s
-}
-
-// Comments attach to the adjacent clause.
-func TestComments(t *testing.T) {
-	f := Parse("x", text)
-	if len(f.Clauses) != 3 {
-		t.Fatal(len(f.Clauses))
-	}
-	for i, want := range []struct{ doc, inside, trailing string }{
-		{"[// about p][/* more */]", "", "[// first]"}, {"", "[// why]", ""}, {"", "", ""},
-	} {
-		c := f.Clauses[i]
-		if values(c.Doc()) != want.doc || values(c.Comments()) != want.inside || values(c.Trailing()) != want.trailing {
-			t.Errorf("clause %d: %s %s %s", i, values(c.Doc()), values(c.Comments()), values(c.Trailing()))
-		}
-	}
-}
-
 // The cursor can be in a token, after one, between clauses or in an incomplete clause.
 func TestCursor(t *testing.T) {
 	f := Parse("x", text)

@@ -110,7 +110,12 @@ func clausesCover(t *testing.T, f *File) {
 		if c.First < last || c.Last <= c.First {
 			t.Fatalf("%q: a clause from %d to %d behind %d", f.Text, c.First, c.Last, last)
 		}
-		n := len(c.Tokens) + len(c.Comments())
+		n := len(c.Tokens)
+		for _, token := range f.Tokens[c.First:c.Last] {
+			if token.Type == Comment {
+				n++
+			}
+		}
 		if c.Ended {
 			n++
 		}

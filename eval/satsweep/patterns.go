@@ -7,7 +7,6 @@ import (
 	"molly/eval/circuit"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/spec/admissible"
 )
 
 // patterns simulates a circuit under many admissible scenarios: a fixed random sample, plus the
@@ -99,7 +98,7 @@ func newLanes(ctx context.Context, list []failure.Scenario) *circuit.Lanes {
 
 // enumerate returns all admissible scenarios, or nil if there are more than fewScenarios.
 func (p *patterns) enumerate() []failure.Scenario {
-	if _, few := admissible.AtMost(p.spec, p.nodes, fewScenarios); !few {
+	if _, few := p.spec.CountUpTo(p.nodes, fewScenarios); !few {
 		return nil
 	}
 	return slices.Collect(p.spec.Each(p.nodes))

@@ -13,13 +13,6 @@ func DDMin(n int, fails func(events []int) bool) []int {
 	return ddmin.Search{Fails: fails}.Original(n)
 }
 
-// Narrow is DDMin, except that the second half is searched with the reduced first half: m1 = d(E1,
-// E2∪R), then d(E2, m1∪R). Each failing set is thus a subset of the previous one, so later tests
-// can start from it. The result always fails, and is minimal if failure is monotone.
-func Narrow(n int, fails func(events []int) bool) []int {
-	return ddmin.Search{Fails: fails}.Narrow(n)
-}
-
 func upTo(n int) []int {
 	list := make([]int, n)
 	for i := range list {

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"molly/internal/base/ddmin"
 )
 
 // Table 5 of the DEMi paper: eight external events, of which e3 and e6 fail together. The paper lists the first seven tests.
@@ -62,7 +64,7 @@ func TestMinimal(t *testing.T) {
 		if len(causes) == 1 && n > 1 && !slices.Equal(DDMin(n, fails), causes[0]) {
 			t.Fatalf("DDMin: %v of %v", DDMin(n, fails), causes)
 		}
-		if found := Narrow(n, nested); n > 1 {
+		if found := (ddmin.Search{Fails: nested}).Narrow(n); n > 1 {
 			if !fails(found) {
 				t.Fatalf("Narrow: %v of causes %v does not fail", found, causes)
 			}

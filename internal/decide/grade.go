@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"molly/failure"
-	"molly/internal/spec/admissible"
 	"molly/internal/spec/clock"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
@@ -149,12 +148,12 @@ func shortcoming(p Problem, e evidence) reason {
 func (p Problem) excludesFaults(spec failure.Spec) bool {
 	widest := spec
 	if p.OpenEOT {
-		widest.EOT = max(spec.EOT, admissible.LeastEFF)
+		widest.EOT = max(spec.EOT, failure.LeastEFF)
 	}
 	if p.OpenEFF {
 		widest.EFF = widest.EOT
 	}
-	return len(admissible.Excluded(spec, p.Nodes)) > len(admissible.Excluded(widest, p.Nodes))
+	return len(spec.Exclusions(p.Nodes)) > len(widest.Exclusions(p.Nodes))
 }
 
 // passes reports whether the whole problem is certified under some bounds.

@@ -8,7 +8,6 @@ import (
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/within"
-	"molly/internal/spec/admissible"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
@@ -74,7 +73,7 @@ func (i *Interim) Answer(ctx context.Context, limit error) *Answer {
 	if v.Combinations == nil {
 		ended, cancel := context.WithCancel(ctx)
 		cancel()
-		v.Combinations = admissible.Combinations(ended, v.Spec, len(v.Nodes))
+		v.Combinations = v.Spec.CombinationsForVerdict(ended, len(v.Nodes))
 	}
 	return &a
 }

@@ -6,7 +6,6 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/spec/admissible"
 	"molly/verify"
 )
 
@@ -74,9 +73,9 @@ func (s *setup) newVerdict(
 ) *verify.Verdict {
 	spec.Inputs = p.Choices()
 	v := &verify.Verdict{Kind: kind, Spec: spec, Nodes: s.Nodes, Strategy: verify.IC3, OnlyClaims: p.OnlyClaims()}
-	v.Combinations = admissible.Combinations(ctx, spec, len(s.Nodes))
+	v.Combinations = spec.CombinationsForVerdict(ctx, len(s.Nodes))
 	if !p.Unlisted() {
-		v.Scenarios = admissible.Count(ctx, spec, s.Nodes)
+		v.Scenarios = spec.CountForVerdict(ctx, s.Nodes)
 	}
 	s.bound[v] = p
 	return v

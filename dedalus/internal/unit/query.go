@@ -11,7 +11,7 @@ import (
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
-	"molly/internal/spec/frozen"
+	"molly/protocols"
 )
 
 // Rename returns the edits that rename a relation.
@@ -265,7 +265,7 @@ func (u *Unit) Sees(at ast.Span, k *ast.Constant) bool {
 	file := at.Pos.File
 	// A second declaration in another file is an error, which must not cause further ones.
 	declaredHere := func(own *ast.Constant) bool { return own.Name == k.Name && own.Pos.File == file }
-	return !u.Bundled[file] || slices.ContainsFunc(u.Consts, declaredHere) || frozen.Imports(file, k.Name)
+	return !u.Bundled[file] || slices.ContainsFunc(u.Consts, declaredHere) || protocols.Imports(file, k.Name)
 }
 
 // DeclaredValues lists the expressions in declarations, in which constants can occur.

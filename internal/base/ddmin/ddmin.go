@@ -19,7 +19,8 @@ func (s Search) Original(n int) []int {
 	return s.divide(upTo(n), nil, func(half, _ []int) []int { return half })
 }
 
-// Narrow searches the second half beside the reduced first half. The result always fails.
+// Narrow searches the second half beside the reduced first half. Each failing set is thus a subset of the
+// previous one, so later tests can start from it. The result always fails, and is minimal if failure is monotone.
 func (s Search) Narrow(n int) []int {
 	return s.divide(upTo(n), nil, func(_, reduced []int) []int { return reduced })
 }

@@ -8,7 +8,6 @@ import (
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/decide"
-	"molly/internal/spec/admissible"
 	"molly/verify"
 )
 
@@ -41,7 +40,7 @@ func Static(ctx context.Context, p *dedalus.Program, b Bounds) dedalus.Diagnosti
 func excludedFaults(ctx context.Context, p *dedalus.Program, open decide.Problem, eot int) dedalus.Diagnostics {
 	widest := open.Spec
 	if open.OpenEOT {
-		widest.EOT = max(eot, admissible.LeastEFF)
+		widest.EOT = max(eot, failure.LeastEFF)
 	}
 	if open.OpenEFF {
 		widest.EFF = widest.EOT

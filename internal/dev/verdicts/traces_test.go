@@ -10,7 +10,7 @@ import (
 	"molly"
 	"molly/internal/base/worktrace"
 	"molly/internal/dev/volume"
-	"molly/internal/output/searches"
+	"molly/internal/output/text"
 )
 
 // tracedSpecs together give each search a turn, and show each way in which the turns end. The quick ones
@@ -54,7 +54,7 @@ func TestRecordedTraces(t *testing.T) {
 			}
 			var got strings.Builder
 			fmt.Fprintf(&got, "%s: %s\n", name, verdict)
-			_ = searches.Write(&got, &trace) // a builder cannot fail
+			_ = text.Searches(&got, &trace) // a builder cannot fail
 			file := filepath.Join("testdata", "traces", strings.TrimSuffix(filepath.Base(name), ".ded")+".txt")
 			if *update {
 				err = os.WriteFile(file, []byte(got.String()), 0o644)

@@ -7,7 +7,6 @@ import (
 
 	"molly/explore/replay"
 	"molly/internal/output/junit"
-	"molly/internal/output/junit/traces"
 )
 
 // writable checks, before any work is done, that the file named by a flag can be written.
@@ -23,16 +22,16 @@ func writable(flag, file string) error {
 
 // junit writes the result as a JUnit report.
 func (f *Found) junit(name string) error {
-	var list []traces.Violation
+	var list []junit.Violation
 	for _, v := range f.Violations {
-		x := traces.Violation{Fingerprint: v.Fingerprint, Text: v.Text, File: f.Files[v.Fingerprint]}
+		x := junit.Violation{Fingerprint: v.Fingerprint, Text: v.Text, File: f.Files[v.Fingerprint]}
 		if at := v.Trace.Violation(); at != nil && x.File != "" {
 			x.Line = replay.LineOf(at.N)
 		}
 		list = append(list, x)
 	}
 	report := junit.Suites{Name: "molly fuzz"}
-	suite := traces.Found(f.name(), list)
+	suite := junit.OfSearch(f.name(), list)
 	if reasons := f.Inconclusive(); len(reasons) > 0 {
 		reason := cmp.Or(f.stopped, strings.Join(reasons, "; "))
 		problem := &junit.Problem{Message: reason, Type: string(Undecided)}

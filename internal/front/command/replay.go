@@ -15,7 +15,6 @@ import (
 	"molly/internal/base/shard"
 	"molly/internal/front/cli"
 	"molly/internal/output/junit"
-	"molly/internal/output/junit/traces"
 )
 
 // Replay replays saved traces as regression tests.
@@ -84,7 +83,7 @@ func (o *Replay) run(
 	atLimit := ctx.Err() != nil && !errors.Is(err, context.Canceled)
 	if (err == nil || atLimit) && unwritten == nil && o.JUnit != "" {
 		report := junit.Suites{Name: "molly replay"}
-		report.Add(traces.Suites(list, o.Again)...)
+		report.Add(junit.OfTraces(list, o.Again)...)
 		err = cmp.Or(junit.WriteFile(o.JUnit, report), err)
 	}
 	return list, cmp.Or(err, unwritten)

@@ -11,7 +11,6 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
-	"molly/internal/spec/frozen"
 	"molly/protocols"
 )
 
@@ -37,7 +36,7 @@ func seesConstant(file string, f *syntax.File, name string) bool {
 	declares := func(c *syntax.Clause) bool {
 		return c.Declares() == syntax.RoleConstant && c.Tokens[1].Value == name
 	}
-	return !isBundled(file) || frozen.Imports(bundledPath(file), name) || slices.ContainsFunc(f.Clauses, declares)
+	return !isBundled(file) || protocols.Imports(bundledPath(file), name) || slices.ContainsFunc(f.Clauses, declares)
 }
 
 // outsideBundled moves a diagnostic from a bundled file to the root file of its program, and

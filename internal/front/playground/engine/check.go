@@ -10,7 +10,6 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/spec/admissible"
 )
 
 // Asked holds the parameters of the check method.
@@ -87,7 +86,7 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 	if missing, open := errors.AsType[*dedalus.MissingError](err); open {
 		c.Setting.Open = strings.Join(missing.Missing, ",")
 	} else if q.Spec.EOT <= mostTimes && !q.Datalog().Unlisted() {
-		if n := admissible.CountBriefly(q.Spec, q.Nodes); n != nil {
+		if n := q.Spec.CountBriefly(q.Nodes); n != nil {
 			c.Setting.Size = numeral.CountBig(n, "admissible scenario")
 		}
 	}

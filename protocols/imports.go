@@ -1,18 +1,11 @@
-// Package frozen describes the bundled specs as an interface. Users include them and store
-// certificates for them, so their rules and names never change; TestBundledSpecsAreFrozen in package
-// protocols enforces that.
-package frozen
+package protocols
 
-import (
-	"slices"
+import "slices"
 
-	"molly/protocols"
-)
-
-// Is reports whether a file is the bundled one at its path. The path alone does not decide that,
+// IsBundled reports whether a file is the bundled one at its path. The path alone does not decide that,
 // because the playground serves edited files and bundled files from one file system.
-func Is(path, text string) bool {
-	bundled, found := protocols.Text(path)
+func IsBundled(path, text string) bool {
+	bundled, found := Text(path)
 	return found && text == bundled
 }
 

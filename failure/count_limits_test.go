@@ -1,4 +1,4 @@
-package admissible_test
+package failure_test
 
 import (
 	"context"
@@ -8,7 +8,6 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/spec/admissible"
 )
 
 func nodes(n int) (list []string) {
@@ -23,17 +22,17 @@ func TestCountAfterTheContextHasEnded(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	small := failure.Spec{EOT: 6, EFF: 4, Crashes: 1, Delay: 1}
-	if got, want := admissible.Count(ended, small, nodes(3)), small.Scenarios(nodes(3)); got == nil || got.Cmp(want) != 0 {
+	if got, want := small.CountForVerdict(ended, nodes(3)), small.Scenarios(nodes(3)); got == nil || got.Cmp(want) != 0 {
 		t.Errorf("Count of a small model = %v, want %v", got, want)
 	}
-	if got, want := admissible.Combinations(ended, small, 3), small.Combinations(3); got == nil || got.Cmp(want) != 0 {
+	if got, want := small.CombinationsForVerdict(ended, 3), small.Combinations(3); got == nil || got.Cmp(want) != 0 {
 		t.Errorf("Combinations of a small model = %v, want %v", got, want)
 	}
 	huge := failure.Spec{EOT: 50, EFF: 40, Crashes: 400, Delay: 1}
-	if admissible.Count(ended, huge, nodes(1000)) != nil || admissible.Combinations(ended, huge, 1000) != nil {
+	if huge.CountForVerdict(ended, nodes(1000)) != nil || huge.CombinationsForVerdict(ended, 1000) != nil {
 		t.Error("a huge model was counted after the context had ended")
 	}
-	if _, few := admissible.AtMost(huge, nodes(1000), 1<<32); few {
+	if _, few := huge.CountUpTo(nodes(1000), 1<<32); few {
 		t.Error("AtMost accepts a huge model")
 	}
 }

@@ -1,11 +1,11 @@
-package traces_test
+package junit_test
 
 import (
 	"errors"
 	"testing"
 
 	"molly/explore/replay"
-	"molly/internal/output/junit/traces"
+	"molly/internal/output/junit"
 	"molly/node"
 	"molly/node/trace"
 )
@@ -14,7 +14,7 @@ import (
 func TestSuites(t *testing.T) {
 	two := &node.Violation{Fingerprint: "two hold the lock", Text: "c1 and c2 hold the lock"}
 	saved := &trace.Trace{Records: []trace.Record{{N: 0}, {N: 1, Violation: two}}}
-	suites := traces.Suites([]*replay.Result{
+	suites := junit.OfTraces([]*replay.Result{
 		{File: replay.File{Name: "a/1.trace", Trace: saved}, Status: replay.Violated, Violation: two, At: 1},
 		{File: replay.File{Name: "a/2.trace"}, Status: replay.Unreadable, Err: errors.New("no trace")},
 		{File: replay.File{Name: "b/1.trace", Trace: saved}, Status: replay.OK},
@@ -31,8 +31,8 @@ func TestSuites(t *testing.T) {
 
 // A search without violations becomes one passing test case.
 func TestFound(t *testing.T) {
-	none := traces.Found("lock", nil)
-	some := traces.Found("lock", []traces.Violation{{"two hold the lock", "c1 and c2 hold the lock", "corpus/1.trace", 3}})
+	none := junit.OfSearch("lock", nil)
+	some := junit.OfSearch("lock", []junit.Violation{{"two hold the lock", "c1 and c2 hold the lock", "corpus/1.trace", 3}})
 	if none.Tests != 1 || none.Failures != 0 || some.Tests != 1 || some.Failures != 1 || some.Cases[0].File != "corpus/1.trace" {
 		t.Errorf("%+v %+v", none, some)
 	}

@@ -1,10 +1,9 @@
-package admissible
+package failure
 
 import (
 	"context"
 	"math/big"
 
-	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/within"
 )
@@ -14,32 +13,32 @@ import (
 const briefCount = meter.Second / 16
 
 // CountBriefly returns the number of admissible scenarios, or nil if it is too large to compute quickly.
-func CountBriefly(spec failure.Spec, nodes []string) *big.Int {
+func (s Spec) CountBriefly(nodes []string) *big.Int {
 	ctx, cancel := meter.WithLimit(context.Background(), briefCount)
 	defer cancel()
-	n, err := spec.CountScenarios(ctx, nodes)
+	n, err := s.CountScenarios(ctx, nodes)
 	if err != nil {
 		return nil
 	}
 	return n
 }
 
-// AtMost returns the number of admissible scenarios, unless it exceeds a limit of a few billion or less.
-func AtMost(spec failure.Spec, nodes []string, limit int64) (n int64, fits bool) {
-	count := CountBriefly(spec, nodes)
+// CountUpTo returns the number of admissible scenarios, unless it exceeds a limit of a few billion or less.
+func (s Spec) CountUpTo(nodes []string, limit int64) (n int64, fits bool) {
+	count := s.CountBriefly(nodes)
 	if count == nil || !count.IsInt64() || count.Int64() > limit {
 		return 0, false
 	}
 	return count.Int64(), true
 }
 
-// Count returns the number of admissible scenarios for a verdict. A partial verdict has it too,
+// CountForVerdict returns the number of admissible scenarios for a verdict. A partial verdict has it too,
 // so the end of the context leaves it nil only if it is too large to compute quickly.
-func Count(ctx context.Context, spec failure.Spec, nodes []string) *big.Int {
-	if n := CountBriefly(spec, nodes); n != nil {
+func (s Spec) CountForVerdict(ctx context.Context, nodes []string) *big.Int {
+	if n := s.CountBriefly(nodes); n != nil {
 		return n
 	}
-	n, err := spec.CountScenarios(ctx, nodes)
+	n, err := s.CountScenarios(ctx, nodes)
 	if err != nil {
 		return nil
 	}
@@ -49,11 +48,11 @@ func Count(ctx context.Context, spec failure.Spec, nodes []string) *big.Int {
 // briefPowerBits is the size of a power that takes a few milliseconds.
 const briefPowerBits = 1 << 19
 
-// Combinations is like [Count] for [failure.Spec.Combinations].
-func Combinations(ctx context.Context, spec failure.Spec, nodes int) *big.Int {
-	compute := func() *big.Int { return spec.Combinations(nodes) }
-	powerBits := int64(nodes) * int64(spec.EFF) * int64(spec.Crashes)
-	if spec.Crashes <= 1 || powerBits <= briefPowerBits {
+// CombinationsForVerdict is like [Spec.CountForVerdict] for [Spec.Combinations].
+func (s Spec) CombinationsForVerdict(ctx context.Context, nodes int) *big.Int {
+	compute := func() *big.Int { return s.Combinations(nodes) }
+	powerBits := int64(nodes) * int64(s.EFF) * int64(s.Crashes)
+	if s.Crashes <= 1 || powerBits <= briefPowerBits {
 		return compute()
 	}
 	if ctx.Err() != nil {

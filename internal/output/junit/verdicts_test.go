@@ -1,4 +1,4 @@
-package verdicts_test
+package junit_test
 
 import (
 	"bytes"
@@ -10,7 +10,6 @@ import (
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/output/junit"
-	"molly/internal/output/junit/verdicts"
 	"molly/verify/expect"
 )
 
@@ -32,7 +31,7 @@ func TestReport(t *testing.T) {
 	}}
 	var got bytes.Buffer
 	report := junit.Suites{Name: "molly test"}
-	report.Add(verdicts.Suites(files, func(f expect.Tested, x expect.Result) string { return "molly verify " + f.Name })...)
+	report.Add(junit.OfExpectations(files, func(f expect.Tested, x expect.Result) string { return "molly verify " + f.Name })...)
 	if err := junit.Write(&got, report); err != nil {
 		t.Fatal(err)
 	}
