@@ -53,12 +53,13 @@ archives:
       - internal/dev/bench/testdata/timed
       - internal/dev/bench/testdata/tlc
       - internal/dev/laws/doc.go
+      - internal/legacy/meaning.go
       - node/etcdraft/README.md
       - node/sample/lock/lock.go
       - provenance/example_ldfi_test.go
       - internal/proof/trusted/certify/testdata/{acl2.lsp,second.py}
       - internal/proof/trusted/proofcheck/doc.go
-      - internal/proof/trusted/proofcheck/legacy.go
+      - internal/proof/trusted/proofcheck/proof.go
       - internal/proof/trusted/translate/doc.go
       - verify/prove/testdata/corner
       - verify/testdata/failure-cases.md

@@ -86,7 +86,7 @@ func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explaine
 		return why, err
 	}
 	f := v.Findings[0]
-	space := q.KnownSpace()
+	space := q.knownSpace()
 	if v.Complete {
 		if space, err = q.cheapSpaceAtEOT(ctx); err != nil {
 			return why, err

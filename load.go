@@ -334,7 +334,7 @@ func (e *UnknownProtocolError) Error() string {
 
 // CopyProtocol copies a bundled protocol, or a directory of them, and their includes into a
 // directory, creating it if necessary. It returns the paths of the copies. If a target exists with
-// different content, it copies nothing and returns an *OtherFileError. It can also fail with an
+// different content, it copies nothing and returns an error. It can also fail with an
 // *UnknownProtocolError or a file system error.
 func CopyProtocol(name, folder string) ([]string, error) {
 	chosen, err := named(name)
@@ -361,7 +361,7 @@ func CopyProtocol(name, folder string) ([]string, error) {
 		case err != nil:
 			return nil, err
 		case string(old) != string(content):
-			return nil, &OtherFileError{target}
+			return nil, &otherFileError{target}
 		}
 	}
 	if err := os.MkdirAll(folder, 0o777); err != nil {
@@ -377,10 +377,10 @@ func CopyProtocol(name, folder string) ([]string, error) {
 	return paths, nil
 }
 
-// OtherFileError reports that the target of a copy exists with different content.
-type OtherFileError struct{ Path string }
+// otherFileError reports that the target of a copy exists with different content.
+type otherFileError struct{ Path string }
 
-func (e *OtherFileError) Error() string {
+func (e *otherFileError) Error() string {
 	return e.Path + " already exists with different content: nothing was copied"
 }
 

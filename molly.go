@@ -48,7 +48,6 @@
 //	ASP, Answer               export the problem to clingo, and read its answer
 //	Souffle                   export a run to Soufflé
 //	System, Trace             convert to asynchronous nodes, and a scenario to their trace
-//	KnownSpace                return the symbolic evaluation of all executions, if it is cached
 //	Source                    return the program without the rewriting for its faults
 //	Datalog, Subject          return the rules, and the description that package text prints
 //

@@ -310,9 +310,9 @@ func (q *Question) cheapSpace(ctx context.Context) (*eval.Space, error) {
 	return w.CheapSpace(ctx)
 }
 
-// cheapSpaceAtEOT is like SpaceAtEOT, but returns nil if symbolic evaluation looks expensive.
+// cheapSpaceAtEOT returns the symbolic evaluation of all executions, or nil if that looks expensive.
 func (q *Question) cheapSpaceAtEOT(ctx context.Context) (*eval.Space, error) {
-	if known := q.KnownSpace(); known != nil {
+	if known := q.knownSpace(); known != nil {
 		return known, nil
 	}
 	if q.searched != nil {
@@ -321,8 +321,8 @@ func (q *Question) cheapSpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	return q.cheapSpace(ctx)
 }
 
-// KnownSpace returns the cached symbolic evaluation, as SpaceAtEOT would, or nil if there is none.
-func (q *Question) KnownSpace() *eval.Space {
+// knownSpace returns the cached symbolic evaluation, or nil if there is none.
+func (q *Question) knownSpace() *eval.Space {
 	for _, w := range []*verify.World{q.searched, q.shown} {
 		if w != nil && w.Known() != nil {
 			return w.Known()

@@ -76,7 +76,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	}
 	source := sample.Source{Name: q.Program.Name(), Run: q.Run, Space: q.cheapSpaceAtEOT, RerunWork: q.rerunWork()}
 	if o.KnownOnly {
-		source.Space = func(context.Context) (*eval.Space, error) { return q.KnownSpace(), nil }
+		source.Space = func(context.Context) (*eval.Space, error) { return q.knownSpace(), nil }
 	}
 	runs, bounds := o.Log.Runs(v), sample.Options{Limit: o.Limit, Progress: o.Progress, Large: o.Large}
 	if o.Prototype {

@@ -167,9 +167,9 @@ func (ig *Ignore) attach(clauses []extent) {
 	}
 }
 
-// Ignores reports whether the comment suppresses a diagnostic. Any file-ignore can suppress one
+// ignores reports whether the comment suppresses a diagnostic. Any file-ignore can suppress one
 // without a position.
-func (ig Ignore) Ignores(d Diagnostic) bool {
+func (ig Ignore) ignores(d Diagnostic) bool {
 	// A premise without a match is the usual reason why a rule is unreachable.
 	covered := d.Code == ig.Code || (d.Code == report.CodeNoMatch && ig.Code == "unreachable")
 	switch {
@@ -187,7 +187,7 @@ func withoutIgnored(ignores []Ignore, found Diagnostics) Diagnostics {
 		return found
 	}
 	return slices.DeleteFunc(slices.Clone(found), func(d Diagnostic) bool {
-		return slices.ContainsFunc(ignores, func(ig Ignore) bool { return ig.Ignores(d) })
+		return slices.ContainsFunc(ignores, func(ig Ignore) bool { return ig.ignores(d) })
 	})
 }
 
@@ -219,7 +219,7 @@ const unusedIgnore = "unused-ignore"
 func (p *Program) UnusedIgnores(found Diagnostics, judged func(code string) bool) Diagnostics {
 	var list Diagnostics
 	for _, ig := range p.ignores {
-		if !ig.named || !judged(ig.Code) || slices.ContainsFunc(found, ig.Ignores) {
+		if !ig.named || !judged(ig.Code) || slices.ContainsFunc(found, ig.ignores) {
 			continue
 		}
 		d := Diagnostic{

@@ -59,9 +59,9 @@ func describeHeldUp(lost, arrives Fault) string {
 	return fmt.Sprintf("%s, sent at time %d, is delayed until time %d", lost.message(), lost.Time, arrives.Time)
 }
 
-// Delays pairs losses with the arrivals that turn them into delays. Each arrival belongs to the
+// delays pairs losses with the arrivals that turn them into delays. Each arrival belongs to the
 // earliest loss of its message that has none yet.
-func (s Scenario) Delays() (arrivals map[Fault]Fault) {
+func (s Scenario) delays() (arrivals map[Fault]Fault) {
 	arrivals = map[Fault]Fault{}
 	waiting := map[string][]Fault{}
 	for _, f := range s {
@@ -85,7 +85,7 @@ type Sending struct {
 }
 
 // AsyncDeliveries is [Scenario.Deliveries] for an asynchronous network. If a message is sent several
-// times, each arrival belongs to one of them: a lost one as in [Scenario.Delays], or else the latest.
+// times, each arrival belongs to one of them: a lost one as in [Scenario.delays], or else the latest.
 func (s Scenario) AsyncDeliveries(spec Spec, m Sending) []Delivery {
 	list := s.Deliveries(spec, m.From, m.To, m.Time)
 	crashTime, crashes := s.CrashTime(m.From)
@@ -112,7 +112,7 @@ func (s Scenario) AsyncDeliveries(spec Spec, m Sending) []Delivery {
 		list = []Delivery{{Time: m.Time + 1, Lost: true, Taken: lost}}
 	}
 	sentAt := map[Fault]int{}
-	for lost, arrives := range own.Delays() {
+	for lost, arrives := range own.delays() {
 		sentAt[arrives] = lost.Time
 	}
 	for _, f := range own.Of(Arrive) {

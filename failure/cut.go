@@ -127,7 +127,7 @@ func (s Scenario) Summary() []string {
 	for _, c := range cuts {
 		lines = append(lines, line{c.Omissions()[0], c.Describe()})
 	}
-	delays := s.Delays()
+	delays := s.delays()
 	delayed := slices.Collect(maps.Values(delays))
 	for _, f := range s {
 		if arrives, late := delays[f]; late {

@@ -87,9 +87,9 @@ func ClockStep(node string, time int, step int8) Fault {
 	return Fault{Time: time, Kind: Clock, Node: node, Step: step}
 }
 
-// LoseWrite returns W(tuple, time): the tuple is not synced at that time, and the outage that
+// loseWrite returns W(tuple, time): the tuple is not synced at that time, and the outage that
 // begins in the next round loses it. With [OldPrefix], the outage brings back the tuple instead.
-func LoseWrite(tuple string, time int) Fault { return Fault{Time: time, Kind: LostWrite, Node: tuple} }
+func loseWrite(tuple string, time int) Fault { return Fault{Time: time, Kind: LostWrite, Node: tuple} }
 
 // OldPrefix marks a lost write's tuple as deleted or overwritten, so that the outage restores it.
 const OldPrefix = "old:"

@@ -221,7 +221,7 @@ func (j Faults) Scenario() Scenario {
 		list = append(list, ClockStep(c.Node, c.Time, int8(c.Step)))
 	}
 	for _, w := range j.LostWrites {
-		list = append(list, LoseWrite(w.Tuple, w.Time))
+		list = append(list, loseWrite(w.Tuple, w.Time))
 	}
 	return NewScenario(list...)
 }

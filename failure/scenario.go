@@ -150,19 +150,19 @@ func (s Scenario) RepeatedFailures() (spans []Fault) {
 // covers reports whether {f} ≤ s.
 func (s Scenario) covers(f Fault) bool {
 	if f.Kind == Pause {
-		return slices.ContainsFunc(s, f.Within)
+		return slices.ContainsFunc(s, f.within)
 	}
 	if !f.Kind.OfNode() {
 		return s.Holds(f)
 	}
 	return slices.ContainsFunc(s, func(g Fault) bool {
-		return f.Within(g) || (g.Kind == Crash && g.Node == f.Node && g.Time <= f.Time)
+		return f.within(g) || (g.Kind == Crash && g.Node == f.Node && g.Time <= f.Time)
 	})
 }
 
-// Within reports whether f and g are faults of the same kind and node, and g lasts at least for
+// within reports whether f and g are faults of the same kind and node, and g lasts at least for
 // the rounds of f.
-func (f Fault) Within(g Fault) bool {
+func (f Fault) within(g Fault) bool {
 	return f.Kind == g.Kind && f.Unsent == g.Unsent && f.Node == g.Node && g.Time <= f.Time && f.Until <= g.Until
 }
 

@@ -23,12 +23,12 @@ type Model struct {
 	requires func(op Operation) Value
 }
 
-// MaxSteps bounds the model steps of one check, because the problem is NP-complete. Unlike a time
+// maxSteps bounds the model steps of one check, because the problem is NP-complete. Unlike a time
 // limit, it gives the same result on every machine.
-const MaxSteps = 2_000_000
+const maxSteps = 2_000_000
 
 // Linearizable reports whether the operations on a key are linearizable. It returns an error if
-// the check exceeds MaxSteps.
+// the check exceeds maxSteps.
 func (m *Model) Linearizable(ops []Operation, key string) (bool, error) {
 	_, ok, err := m.linearize(m.Initial, slices.DeleteFunc(slices.Clone(ops), func(op Operation) bool { return op.Key != key }))
 	return ok, err
@@ -64,7 +64,7 @@ func (m *Model) linearize(initial Value, ops []Operation) (order []effect, found
 		Equal: func(a, b any) bool { return a.(*path).state == b.(*path).state },
 		Step: func(state, input, _ any) (bool, any) {
 			steps++
-			if steps > MaxSteps {
+			if steps > maxSteps {
 				return false, state
 			}
 			before, op := state.(*path), input.(*Operation)
@@ -83,9 +83,9 @@ func (m *Model) linearize(initial Value, ops []Operation) (order []effect, found
 	switch {
 	case found:
 		return latest.effects(), true, nil // the search ends with its last step
-	case steps > MaxSteps:
+	case steps > maxSteps:
 		return nil, false, fmt.Errorf("the linearizability check of key %q exceeds %d steps: "+
-			"use more keys, fewer concurrent operations or shorter runs", ops[0].Key, MaxSteps)
+			"use more keys, fewer concurrent operations or shorter runs", ops[0].Key, maxSteps)
 	}
 	return nil, false, nil
 }

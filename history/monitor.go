@@ -58,7 +58,7 @@ func (m *Monitor) Add(op Operation) {
 	}
 }
 
-// Linearizable is [Model.Linearizable] for the operations so far, except that it exceeds MaxSteps
+// Linearizable is [Model.Linearizable] for the operations so far, except that it exceeds maxSteps
 // less often.
 func (m *Monitor) Linearizable(key string) (bool, error) {
 	o := m.objects[key]

@@ -375,7 +375,7 @@ func (w *World) prepareItem(e *Event) (*Event, func() Effect, error) {
 	}
 	it, ok := w.byID[a.Item]
 	if !ok {
-		return nil, nil, &GoneError{a}
+		return nil, nil, &goneError{a}
 	}
 	if a.Kind == Deliver || a.Kind == Fire {
 		if it.Timer != (a.Kind == Fire) {
@@ -439,10 +439,10 @@ func (w *World) deliver(e *Event) func() Effect {
 	}
 }
 
-// GoneError reports that an action's message or timer is not pending.
-type GoneError struct{ Action Action }
+// goneError reports that an action's message or timer is not pending.
+type goneError struct{ Action Action }
 
-func (e *GoneError) Error() string {
+func (e *goneError) Error() string {
 	return fmt.Sprintf("%v: no message or timer %v is pending", e.Action.Kind, e.Action.Item)
 }
 

@@ -22,9 +22,9 @@ type Chance struct {
 var errNoRates = errors.New("pauses, clock faults, lost writes, declared faults and the faults of an asynchronous network " +
 	"have no rates: omit the probabilities to count scenarios instead")
 
-// Chance computes the probabilities of the admissible and of the violating scenarios. It fails only
+// chance computes the probabilities of the admissible and of the violating scenarios. It fails only
 // with the context's error.
-func (t *Tally) Chance(ctx context.Context, rates bdd.Rates) (Chance, error) {
+func (t *Tally) chance(ctx context.Context, rates bdd.Rates) (Chance, error) {
 	if t.Spec.AllowsDeclared() {
 		return Chance{}, errNoRates
 	}
@@ -61,7 +61,7 @@ func (t *Tally) Curve(ctx context.Context, losses []string, rates Rates) ([]Chan
 		if err != nil {
 			return nil, err
 		}
-		c, err := t.Chance(ctx, exact)
+		c, err := t.chance(ctx, exact)
 		if err != nil {
 			return nil, err
 		}

@@ -189,7 +189,7 @@ func TestCurve(t *testing.T) {
 		t.Fatalf("%v, %v", curve, err)
 	}
 	for i, loss := range []*big.Rat{new(big.Rat), big.NewRat(1, 4)} {
-		c, err := tally.Chance(t.Context(), bdd.Rates{Loss: loss, Crash: big.NewRat(1, 10)})
+		c, err := tally.chance(t.Context(), bdd.Rates{Loss: loss, Crash: big.NewRat(1, 10)})
 		if err != nil || c.Violating.Cmp(curve[i].Violating) != 0 || c.Admissible.Cmp(curve[i].Admissible) != 0 {
 			t.Errorf("loss %v: %v, not %v (%v)", loss, curve[i], c, err)
 		}

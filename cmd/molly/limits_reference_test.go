@@ -60,7 +60,7 @@ var inputLimits = [][5]string{
 	{"", "distinct states, by default", "explore/cached.go", "DefaultStates"},
 	{"`fuzz`, `minimize`", "`--jobs`", "internal/front/command/target.go", "maxJobs"},
 	{"`--eventually`", "events in a fair suffix", "node/liveness.go", "maxSuffixEvents"},
-	{"Linearizability", "model steps per check", "history/linearizable.go", "MaxSteps"},
+	{"Linearizability", "model steps per check", "history/linearizable.go", "maxSteps"},
 	{"`--spec`", "spec steps to explain or confirm one event", "internal/code/conform/confirm.go", "totalSteps"},
 	{"", "combinations of choices in one spec step", "internal/runs/machine/step.go", "maxOutcomes"},
 	{"Node process (a violation after startup)", "response size", "internal/code/process/connection.go", "defaultSize", "B"},

@@ -53,7 +53,7 @@ type queueMode struct {
 	duplicates bool // the links are FIFO, but duplicates ignore their order
 	stamped    bool // envelopes have the send time instead of 0
 	copies     bool // no sending merges with another; see queue_copies.go
-	ranked     bool // envelopes have FreshStamp instead of the send time
+	ranked     bool // envelopes have freshStamp instead of the send time
 }
 
 func (p *Program) queueMode(spec failure.Spec) queueMode {
@@ -242,7 +242,7 @@ func (q *queueing) divert(r RelID) (arrived RelID, gathered bool) {
 		if gathered {
 			from = rule.Head.Args[0].Term
 		} else if q.ranked {
-			time = integerTerm(FreshStamp)
+			time = integerTerm(freshStamp)
 		} else if q.stamped {
 			time = rule.newVariable("_Sent")
 			q.w.builtin(&q.w.Now, "now", r, Text, Integer)

@@ -5,10 +5,10 @@ import "molly/failure"
 // On a reliable asynchronous network a queue keeps each copy of a message. Invariant: the sendings of a
 // tuple by one node have different stamps, so they are different messages to all other rules of the queue.
 
-// FreshStamp is the stamp of a message that is sent now, on a reliable asynchronous network in a program
+// freshStamp is the stamp of a message that is sent now, on a reliable asynchronous network in a program
 // for runs of any length. Rules use only the order of stamps. After each round, the caller must replace
 // those in [Program.StampsOf] by smaller positive numbers in the same order.
-const FreshStamp = 1 << 20
+const freshStamp = 1 << 20
 
 // KeepsCopies reports whether the program has queues that keep each copy under a failure model.
 func (p *Program) KeepsCopies(spec failure.Spec) bool {
@@ -22,7 +22,7 @@ type Stamps struct {
 	Columns []int // of the stamps; nil if the tuple has none
 }
 
-// StampsOf returns the message and the stamps in a stored tuple. See [FreshStamp].
+// StampsOf returns the message and the stamps in a stored tuple. See [freshStamp].
 func (p *Program) StampsOf(r RelID, args []Value) (s Stamps) {
 	h := &p.Relations[r]
 	if h.Envelope < 2 && h.Purpose != TransitHelper {

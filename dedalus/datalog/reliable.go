@@ -118,7 +118,7 @@ func (w *rewriter) countDown(pool, lose, arrive RelID, enters []Literal, fifo bo
 // listCopies defines a pool of the delayed messages that are due, for runs of any length. T is the
 // stamp of the round in which a message leaves, which a pause can make later than that of its envelope.
 //
-//	p.transit(S, X, FreshStamp)@next :- p.sent(S, X), p.lose(S, X), notin crashed(S);
+//	p.transit(S, X, freshStamp)@next :- p.sent(S, X), p.lose(S, X), notin crashed(S);
 //	p.transit(S, X, T)@next :- p.transit(S, X, T), p.hold(S, X, T);
 //	p.pool(S, X) :- p.transit(S, X, T), notin p.hold(S, X, T);
 //	p.arrive(S, X) :- p.pool(S, X);
@@ -129,7 +129,7 @@ func (w *rewriter) listCopies(pool, lose, arrive RelID, enters []Literal) {
 		w.Relations[r].Ghost = true // the network goes on while the sender is down
 	}
 	travels, held := holds(transit, w.tuple(transit)...), holds(hold, w.tuple(transit)...)
-	w.add(Inductive, holds(transit, append(slices.Clip(x), integerTerm(FreshStamp))...), append(enters, holds(lose, fault...))...)
+	w.add(Inductive, holds(transit, append(slices.Clip(x), integerTerm(freshStamp))...), append(enters, holds(lose, fault...))...)
 	w.add(Inductive, travels, travels, held)
 	w.add(Deductive, holds(pool, x...), travels, not(held))
 	w.add(Deductive, holds(arrive, x...), holds(pool, x...))

@@ -50,7 +50,7 @@ func (f *formatter) clause(c, last *syntax.Clause) {
 	if last != nil && !f.StartsLine(c.First) && !hasBody(last) && !hasBody(c) && len(rows) == 1 {
 		above := &f.list[len(f.list)-1]
 		code := above.code + "  " + rows[0].code
-		if !above.commentOnly && above.comment == "" && above.indent == 0 && width(code) <= Width {
+		if !above.commentOnly && above.comment == "" && above.indent == 0 && width(code) <= maxWidth {
 			above.code = code
 			above.comment = rows[0].comment
 			rows = nil
@@ -134,10 +134,10 @@ func (f *formatter) render(list []element) []row {
 	var draft *formatter
 	for _, l := range layouts {
 		draft = f.write(list, l, false)
-		if body && l != onOneLine && draft.list[0].width() > Width {
+		if body && l != onOneLine && draft.list[0].width() > maxWidth {
 			draft = f.write(list, l, true)
 		}
-		if !slices.ContainsFunc(draft.list, func(r row) bool { return r.width() > Width }) {
+		if !slices.ContainsFunc(draft.list, func(r row) bool { return r.width() > maxWidth }) {
 			break
 		}
 	}

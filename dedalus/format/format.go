@@ -7,8 +7,8 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// Width is the preferred maximum line width.
-const Width = 100
+// maxWidth is the preferred maximum line width.
+const maxWidth = 100
 
 // Error holds the syntax errors that prevent formatting.
 type Error struct {

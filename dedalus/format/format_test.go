@@ -117,14 +117,14 @@ const page = "# Page\n\n```dedalus\np( \"a\" )@1;\n```\n\n```dedalus wrong\np( \
 
 func TestMarkdown(t *testing.T) {
 	want := strings.NewReplacer(`p( "a" )@1`, `p("a")@1`, "q(X):-p(X)", "q(X) :- p(X)", "\n\n\n  r(X):-p(X)", "\n\n  r(X) :- p(X)").Replace(page)
-	if got, err := Markdown("x.md", page); err != nil || got != want {
+	if got, err := markdown("x.md", page); err != nil || got != want {
 		t.Errorf("%s\n%v", got, err)
 	}
 	windows := strings.NewReplacer("\n", "\r\n")
-	if got, err := Markdown("x.md", windows.Replace(page)); err != nil || got != windows.Replace(want) {
+	if got, err := markdown("x.md", windows.Replace(page)); err != nil || got != windows.Replace(want) {
 		t.Errorf("%q\n%v", got, err)
 	}
-	_, err := Markdown("x.md", strings.Replace(page, "q(X):-", "q(X):", 1))
+	_, err := markdown("x.md", strings.Replace(page, "q(X):-", "q(X):", 1))
 	var wrong *Error
 	if !errors.As(err, &wrong) || wrong.Diagnostics[0].Pos.String() != "x.md:14:7" || wrong.Diagnostics[0].Line != "  q(X):p(X);" {
 		t.Error(err)

@@ -7,10 +7,10 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// Markdown formats the code blocks fenced as dedalus, and leaves everything else unchanged,
+// markdown formats the code blocks fenced as dedalus, and leaves everything else unchanged,
 // including blocks with a longer tag such as "dedalus wrong". The error is an *Error with positions
 // in the whole text.
-func Markdown(name, text string) (string, error) {
+func markdown(name, text string) (string, error) {
 	if strings.Contains(text, "\x00") || !strings.Contains(text, "\n") { // UTF-16, or CR line endings
 		text = textfile.DecodeString(text)
 	}

@@ -6,7 +6,7 @@ import "path/filepath"
 // is an *Error.
 func Text(name, text string) (string, error) {
 	if filepath.Ext(name) == ".md" {
-		return Markdown(name, text)
+		return markdown(name, text)
 	}
 	return Source(name, text)
 }

@@ -107,7 +107,7 @@ func (w *writer) token(e element, rest []element) {
 			w.code.WriteByte(' ')
 		}
 		if w.layout == fillNames && (e.Type == syntax.Ident || e.Type == syntax.String) && w.depth == 0 && w.before.Value == "," &&
-			w.indent+width(w.code.String()+e.Value)+columnsWidth(rest)+len(",") > Width {
+			w.indent+width(w.code.String()+e.Value)+columnsWidth(rest)+len(",") > maxWidth {
 			code := strings.TrimSuffix(w.code.String(), " ")
 			w.code.Reset()
 			w.code.WriteString(code)
@@ -121,7 +121,7 @@ func (w *writer) token(e element, rest []element) {
 		return
 	}
 	if e.opens {
-		w.tooWide = append(w.tooWide[:w.depth], w.indent+width(w.code.String())+groupWidth(rest) > Width)
+		w.tooWide = append(w.tooWide[:w.depth], w.indent+width(w.code.String())+groupWidth(rest) > maxWidth)
 	}
 	w.code.WriteString(e.Value)
 	w.note(e)
@@ -139,7 +139,7 @@ func groupWidth(rest []element) int {
 	w := &writer{inBody: true, depth: 1, before: open, last: open}
 	n := len("(,")
 	for _, e := range rest {
-		if w.depth == 0 || n > Width {
+		if w.depth == 0 || n > maxWidth {
 			break
 		}
 		if e.comment {

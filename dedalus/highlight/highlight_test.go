@@ -12,7 +12,10 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/dedalus/syntax"
 )
+
+func classified(text string) Text { return Text{text, Spans(syntax.Parse("", text))} }
 
 func TestSpans(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
@@ -29,7 +32,7 @@ func TestSpans(t *testing.T) {
 		{"may(next) :- stable(next);", "relation punctuation variable punctuation operator relation punctuation variable punctuation punctuation"},
 	} {
 		var got []string
-		for _, s := range New(c.text).Spans {
+		for _, s := range classified(c.text).Spans {
 			got = append(got, string(s.Class))
 		}
 		if strings.Join(got, " ") != c.want {
@@ -45,7 +48,7 @@ func plain(code string) string { return html.UnescapeString(element.ReplaceAllSt
 
 // HTML preserves the text of any range, with one element per span.
 func TestHTML(t *testing.T) {
-	x := New("p(\"<b>&\") :- q(X); // é")
+	x := classified("p(\"<b>&\") :- q(X); // é")
 	if got := x.HTML(2, 12); got != `<span class="code-string">&#34;&lt;b&gt;&amp;&#34;</span><span class="code-punctuation">)</span> <span class="code-operator">:-</span>` {
 		t.Error(got)
 	}
@@ -65,7 +68,7 @@ func TestHTML(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		x := New(string(data))
+		x := classified(string(data))
 		if plain(x.HTML(0, len(x.Text))) != x.Text {
 			t.Errorf("%s is another text", name)
 		}
@@ -82,7 +85,7 @@ func FuzzHTML(f *testing.F) {
 	f.Add("\xff\"\\\x00")
 	f.Fuzz(func(t *testing.T, text string) {
 		text = strings.ToValidUTF8(text, "?")
-		if got := plain(New(text).HTML(0, len(text))); got != text {
+		if got := plain(classified(text).HTML(0, len(text))); got != text {
 			t.Errorf("%q", got)
 		}
 	})
@@ -149,7 +152,7 @@ func luminance(t *testing.T, colour string) float64 {
 }
 
 func ExampleText_HTML() {
-	text := New(`p(X) :- q(X);`)
+	text := classified(`p(X) :- q(X);`)
 	fmt.Println(text.HTML(0, 4))
 	// Output: <span class="code-relation">p</span><span class="code-punctuation">(</span><span class="code-variable">X</span><span class="code-punctuation">)</span>
 }

@@ -4,8 +4,6 @@ import (
 	_ "embed"
 	"html"
 	"strings"
-
-	"molly/dedalus/syntax"
 )
 
 // Style is the CSS for the output of [Text.HTML]. It follows the page's color-scheme property.
@@ -18,9 +16,6 @@ type Text struct {
 	Text  string
 	Spans []Span
 }
-
-// New tokenizes and classifies a text, which must not have a byte order mark.
-func New(text string) Text { return Text{text, Spans(syntax.Parse("", text))} }
 
 // HTML returns the bytes from start to end as HTML. Each span, clipped to that range, becomes an
 // element such as <span class="code-relation">.

@@ -58,7 +58,7 @@ func (c *Campaign) runFrom(ctx context.Context, first int, shard *Shard) (*Resul
 
 func (c *Campaign) runAll(ctx context.Context, first int, shard *Shard) (*Result, error) {
 	if c.Plan.Events == 0 {
-		return nil, &FieldError{"events", "must be positive: set the maximum number of events per run"}
+		return nil, &fieldError{"events", "must be positive: set the maximum number of events per run"}
 	}
 	plan, err := c.Plan.compile(c.System)
 	if err != nil {

@@ -130,7 +130,7 @@ func TestStopped(t *testing.T) {
 
 // An invalid campaign is rejected before it runs.
 func TestCampaignErrors(t *testing.T) {
-	var field *FieldError
+	var field *fieldError
 	if _, err := (&Campaign{System: pingpong.System()}).Run(t.Context()); !errors.As(err, &field) || field.Field != "events" {
 		t.Error(err)
 	}
@@ -189,7 +189,7 @@ func TestParts(t *testing.T) {
 		}
 		p := Plan{
 			Events: 400, Fair: 20, Skew: 40, Timer: 0.1, Drop: 0.05, Duplicate: 0.05, Crash: 0.2, Restart: 0.2, Cut: 0.1, Heal: 0.3, Partition: 0.1, Reunite: 0.2, Externals: 30,
-			Waits: []Wait{{For: "a.Answered >= 3"}, {After: 5, For: Quiescence}},
+			Waits: []Wait{{For: "a.Answered >= 3"}, {After: 5, For: quiescence}},
 		}
 		p.Run(w, Random(9, seed))
 		first, external, ticks := -1, 0, 0

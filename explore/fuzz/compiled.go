@@ -51,7 +51,7 @@ type command struct {
 	variable bool // its body contains a $ variable
 }
 
-// compile checks a plan against a system. The error is a *FieldError.
+// compile checks a plan against a system. The error is a *fieldError.
 func (p *Plan) compile(s *node.System) (*compiled, error) {
 	if err := p.check(); err != nil {
 		return nil, err
@@ -80,7 +80,7 @@ func (p *Plan) compile(s *node.System) (*compiled, error) {
 		for j, name := range x.Nodes {
 			n := slices.Index(s.Nodes, name)
 			if n < 0 {
-				return nil, &FieldError{fmt.Sprintf("commands[%d].nodes[%d]", i, j), fmt.Sprintf("unknown node %q; the nodes are %q", name, s.Nodes)}
+				return nil, &fieldError{fmt.Sprintf("commands[%d].nodes[%d]", i, j), fmt.Sprintf("unknown node %q; the nodes are %q", name, s.Nodes)}
 			}
 			x.nodes = append(x.nodes, n)
 		}
@@ -93,10 +93,10 @@ func (p *Plan) compile(s *node.System) (*compiled, error) {
 	}
 	for i, wait := range p.Waits {
 		var condition *predicate.Predicate
-		if wait.For != Quiescence {
+		if wait.For != quiescence {
 			var err error
 			if condition, err = predicate.Parse(wait.For, s.Nodes); err != nil {
-				return nil, &FieldError{fmt.Sprintf("waits[%d].for", i), err.Error()}
+				return nil, &fieldError{fmt.Sprintf("waits[%d].for", i), err.Error()}
 			}
 		}
 		c.waits = append(c.waits, condition)
@@ -114,26 +114,26 @@ func (c *compiled) weightOf(kind string) uint64 {
 	return c.timer
 }
 
-// Check validates a plan against a system. The error is a *FieldError.
+// Check validates a plan against a system.
 func (p *Plan) Check(s *node.System) error {
 	_, err := p.compile(s)
 	return err
 }
 
-// FieldError reports an invalid field of a plan.
-type FieldError struct{ Field, Problem string }
+// fieldError reports an invalid field of a plan.
+type fieldError struct{ Field, Problem string }
 
-func (e *FieldError) Error() string { return e.Field + ": " + e.Problem }
+func (e *fieldError) Error() string { return e.Field + ": " + e.Problem }
 
 // check validates the parts of a plan that do not depend on a system.
 func (p *Plan) check() error {
 	for name, n := range map[string]int{"events": p.Events, "externals": p.Externals, "fair": p.Fair, "skew": p.Skew, "idle": p.Idle, "down": p.Down, "guide": p.Guide} {
 		if n < 0 {
-			return &FieldError{name, fmt.Sprintf("%d is negative", n)}
+			return &fieldError{name, fmt.Sprintf("%d is negative", n)}
 		}
 	}
 	if p.Events > maxEvents {
-		return &FieldError{"events", fmt.Sprintf("%d exceeds the limit of %d events per run", p.Events, maxEvents)}
+		return &fieldError{"events", fmt.Sprintf("%d exceeds the limit of %d events per run", p.Events, maxEvents)}
 	}
 	weights := map[string]float64{
 		"timer": p.Timer, "drop": p.Drop, "duplicate": p.Duplicate, "crash": p.Crash, "restart": p.Restart, "cut": p.Cut, "heal": p.Heal,
@@ -145,24 +145,24 @@ func (p *Plan) check() error {
 	for i, c := range p.Commands {
 		weights[fmt.Sprintf("commands[%d].weight", i)] = c.Weight
 		if c.Type == "" {
-			return &FieldError{fmt.Sprintf("commands[%d].type", i), "must not be empty"}
+			return &fieldError{fmt.Sprintf("commands[%d].type", i), "must not be empty"}
 		}
 	}
 	for i, wait := range p.Waits {
 		if (i > 0 && wait.After < p.Waits[i-1].After) || wait.After < 0 {
-			return &FieldError{fmt.Sprintf("waits[%d].after", i), "must be non-negative and in ascending order"}
+			return &fieldError{fmt.Sprintf("waits[%d].after", i), "must be non-negative and in ascending order"}
 		}
 	}
 	if p.Lose < 0 || p.Lose > 1 || p.Lose != p.Lose {
-		return &FieldError{"lose", fmt.Sprintf("invalid probability %v: expected 0 to 1", p.Lose)}
+		return &fieldError{"lose", fmt.Sprintf("invalid probability %v: expected 0 to 1", p.Lose)}
 	}
 	switch skew := p.ClockSkewMS; {
 	case !(skew >= 0 && skew <= float64(node.MaxDuration.Milliseconds())):
-		return &FieldError{"clock_skew_ms", fmt.Sprintf("invalid duration %v: expected 0 to a year", skew)}
+		return &fieldError{"clock_skew_ms", fmt.Sprintf("invalid duration %v: expected 0 to a year", skew)}
 	case skew > 0 && !p.Clock:
-		return &FieldError{"clock_skew_ms", `requires "clock": true`}
+		return &fieldError{"clock_skew_ms", `requires "clock": true`}
 	case p.Pause > 0 && !p.Clock:
-		return &FieldError{"pause", `requires "clock": true`}
+		return &fieldError{"pause", `requires "clock": true`}
 	}
 	return checkWeights(weights)
 }
@@ -179,5 +179,5 @@ func checkWeights(weights map[string]float64) error {
 		return nil
 	}
 	name := slices.Min(invalid)
-	return &FieldError{name, fmt.Sprintf("invalid weight %v: expected 0 to %v", weights[name], maxWeight)}
+	return &fieldError{name, fmt.Sprintf("invalid weight %v: expected 0 to %v", weights[name], maxWeight)}
 }

@@ -93,12 +93,12 @@ type Command struct {
 type Wait struct {
 	// After is the number of external events, excluding the setup, that precede the wait.
 	After int `json:"after,omitempty"`
-	// For is a condition of package predicate, or Quiescence.
+	// For is a condition of package predicate, or "quiescence".
 	For string `json:"for"`
 }
 
-// Quiescence is a wait until no message can be delivered.
-const Quiescence = "quiescence"
+// quiescence is a wait until no message can be delivered.
+const quiescence = "quiescence"
 
 // Default returns a plan for an unknown system. It delays, drops and duplicates messages, partitions
 // the network, and pauses and crashes nodes, which keep their disks. Its commands have no bodies.

@@ -15,20 +15,20 @@ import (
 	"molly/internal/base/textfile"
 )
 
-// FileError reports an error at a position in a plan file.
-type FileError struct {
+// fileError reports an error at a position in a plan file.
+type fileError struct {
 	Line, Column int // from 1; the column in bytes
 	Text         string
 	Problem      string
 }
 
-func (e *FileError) Error() string {
+func (e *fileError) Error() string {
 	text := strings.TrimLeft(e.Text, " \t")
 	before := text[:min(len(text), max(0, e.Column-1-len(e.Text)+len(text)))]
 	return fmt.Sprintf("%d:%d: %.400s\n%s", e.Line, e.Column, e.Problem, excerpt.Caret(text, utf8.RuneCountInString(before)+1))
 }
 
-// Read parses a JSON plan. Missing fields are zero. The error is a *FileError.
+// Read parses a JSON plan. Missing fields are zero.
 func Read(file []byte) (Plan, error) {
 	file = textfile.Decode(file)
 	r := reader{text: file, in: json.NewDecoder(bytes.NewReader(file)), fields: map[string]int64{}}
@@ -40,7 +40,7 @@ func Read(file []byte) (Plan, error) {
 	if err == nil && len(bytes.TrimSpace(file[r.in.InputOffset():])) > 0 {
 		err = r.errorAt(r.here(), "unexpected text after the plan")
 	}
-	var field *FieldError
+	var field *fieldError
 	if err == nil && errors.As(p.check(), &field) {
 		err = r.errorAt(r.fields[field.Field], field.Field+": "+field.Problem)
 	}
@@ -72,7 +72,7 @@ func (r *reader) errorAt(at int64, problem string) error {
 	before := r.text[:at]
 	begin := bytes.LastIndexByte(before, '\n') + 1
 	line, _, _ := bytes.Cut(r.text[begin:], []byte("\n"))
-	return &FileError{bytes.Count(before, []byte("\n")) + 1, int(at) - begin + 1, strings.ToValidUTF8(strings.TrimRight(string(line), "\r"), "?"), problem}
+	return &fileError{bytes.Count(before, []byte("\n")) + 1, int(at) - begin + 1, strings.ToValidUTF8(strings.TrimRight(string(line), "\r"), "?"), problem}
 }
 
 // failed converts a decoder error in the value that starts at an offset.

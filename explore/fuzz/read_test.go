@@ -16,7 +16,7 @@ func TestRead(t *testing.T) {
 		Lose: 0.5, Cut: 0.1, Heal: 0.2, Partition: 0.3, Reunite: 0.4, Command: 0.1,
 		Swarm: true, Idle: 2, Down: 1, ReliableSelf: true, Version: 1, Clock: true, Pause: 0.1, ClockSkewMS: 2.5, Mix: true, Guide: 512, Quorum: true, Lossy: true,
 		Commands: []Command{{Type: "Request", Body: json.RawMessage(`{"Data":"$n"}`), Nodes: []string{"S1"}, Weight: 2}, {Type: "Stop"}},
-		Waits:    []Wait{{For: `any.role == "leader"`}, {After: 3, For: Quiescence}},
+		Waits:    []Wait{{For: `any.role == "leader"`}, {After: 3, For: quiescence}},
 	}
 	text, err := json.MarshalIndent(want, "", "  ")
 	if err != nil {
@@ -61,7 +61,7 @@ func TestReadErrors(t *testing.T) {
 		{`{"timer": 1} x`, "1:14: unexpected text after the plan"},
 	} {
 		_, err := Read([]byte(c.text))
-		var file *FileError
+		var file *fileError
 		if !errors.As(err, &file) || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s\ngives %v\nwant  %s", c.text, err, c.want)
 		}
@@ -100,7 +100,7 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte(`{"body": {`))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		p, err := Read(text)
-		var file *FileError
+		var file *fileError
 		switch {
 		case err == nil:
 			if err := p.check(); err != nil {

@@ -17,7 +17,7 @@ const (
 	DefaultLearn         = 30
 	DefaultSlowdown      = 3
 	DefaultContinuations = 10
-	DefaultHorizon       = 5 * time.Minute
+	defaultHorizon       = 5 * time.Minute
 )
 
 // Options configure an analysis. Zero values select the defaults.
@@ -76,7 +76,7 @@ func (o *Options) normalize(s *node.System) error {
 	o.Learn = min(cmp.Or(o.Learn, DefaultLearn), o.Runs, maxTimes)
 	o.Slowdown = cmp.Or(o.Slowdown, DefaultSlowdown)
 	o.Continuations = cmp.Or(o.Continuations, DefaultContinuations)
-	o.Horizon = cmp.Or(o.Horizon, max(DefaultHorizon, min(2*o.Deadline, node.MaxDuration)))
+	o.Horizon = cmp.Or(o.Horizon, max(defaultHorizon, min(2*o.Deadline, node.MaxDuration)))
 	switch {
 	case o.Until == "" && s.Goal == nil:
 		return ErrNoCondition

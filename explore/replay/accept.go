@@ -15,7 +15,7 @@ func (r *Result) Accept() (bool, error) {
 	t := *r.Trace
 	switch {
 	case r.Status == Violated:
-		if !r.Same() || r.Retries > 0 {
+		if !r.same() || r.Retries > 0 {
 			t = *r.Now
 		}
 		t.Expect = trace.ExpectViolation

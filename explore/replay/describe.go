@@ -74,7 +74,7 @@ func (r *Result) violated() string {
 	switch {
 	case was == nil:
 		text += "; no violation was recorded"
-	case !r.Same():
+	case !r.same():
 		text += fmt.Sprintf("; the trace recorded %s, at event %d", was.Violation.Fingerprint, was.N)
 	case was.N != r.At:
 		text += fmt.Sprintf("; recorded at event %d", was.N)
@@ -85,7 +85,7 @@ func (r *Result) violated() string {
 		text += "; " + r.followed()
 	}
 	// The text of a condition adds the values that made it true.
-	if !r.Same() || strings.HasPrefix(r.Violation.Fingerprint, "never ") {
+	if !r.same() || strings.HasPrefix(r.Violation.Fingerprint, "never ") {
 		text += "\n" + r.Violation.Text
 	}
 	return text

@@ -67,7 +67,7 @@ func replayFile(ctx context.Context, s *node.System, f File) (*Result, error) {
 	}
 	second.renamed = strings.Join(slices.Sorted(maps.Keys(names.used)), ", ")
 	// A fingerprint can contain the renamed type.
-	recurs := second.Same() || (second.Violation != nil && second.At == f.Trace.Violation().N)
+	recurs := second.same() || (second.Violation != nil && second.At == f.Trace.Violation().N)
 	if recurs || (first.classify() == OK && second.classify() == OK) {
 		return second, nil
 	}

@@ -38,8 +38,8 @@ const (
 	NotReached Status = "not reached"
 )
 
-// Statuses returns all statuses.
-func Statuses() []Status {
+// statuses returns all statuses.
+func statuses() []Status {
 	return []Status{OK, Violated, Gone, Differs, Unreadable, Undecided, NotReached}
 }
 
@@ -87,8 +87,8 @@ func (r *Result) recorded() *node.Violation {
 	return nil
 }
 
-// Same reports whether the violation that happens now is the recorded one.
-func (r *Result) Same() bool {
+// same reports whether the violation that happens now is the recorded one.
+func (r *Result) same() bool {
 	was := r.recorded()
 	return was != nil && r.Violation != nil && was.Fingerprint == r.Violation.Fingerprint
 }
@@ -99,7 +99,7 @@ func (r *Result) classify() Status {
 	mostlySkipped := r.Difference != nil && 2*r.Followed() < r.Followed()+r.Skipped
 	expect, was := r.Trace.Expect, r.recorded()
 	switch {
-	case r.Violation != nil && expect == trace.ExpectViolation && (was == nil || r.Same()):
+	case r.Violation != nil && expect == trace.ExpectViolation && (was == nil || r.same()):
 		return OK
 	case r.Violation != nil:
 		return Violated

@@ -33,7 +33,7 @@ func (s Summary) All() (n int) {
 // String formats the counts, such as "3 traces: 2 ok, 1 violated".
 func (s Summary) String() string {
 	var parts []string
-	for _, status := range Statuses() {
+	for _, status := range statuses() {
 		if n := s[status]; n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, status))
 		}

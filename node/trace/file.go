@@ -22,7 +22,7 @@ func (t *Trace) Write(w io.Writer) error {
 	encode := json.NewEncoder(out)
 	encode.SetEscapeHTML(false)
 	header := t.Header
-	header.Version = CurrentVersion
+	header.Version = currentVersion
 	if err := encode.Encode(header); err != nil {
 		return err
 	}
@@ -64,13 +64,13 @@ func (e *FileError) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e
 
 func (e *FileError) Unwrap() error { return e.Err }
 
-// RecordError reports an invalid record in a trace.
-type RecordError struct {
+// recordError reports an invalid record in a trace.
+type recordError struct {
 	N       int // the record's index
 	Problem string
 }
 
-func (e *RecordError) Error() string { return fmt.Sprintf("event %d: %s", e.N, e.Problem) }
+func (e *recordError) Error() string { return fmt.Sprintf("event %d: %s", e.N, e.Problem) }
 
 // Read parses a trace file. It fails with a *FileError or a read error.
 func Read(r io.Reader) (*Trace, error) {
@@ -121,8 +121,8 @@ func (t *Trace) readHeader(text []byte) error {
 		return errors.New("not a trace: the first line lacks \"format\":" + quote(Format))
 	}
 	switch {
-	case t.Version < Version || t.Version > CurrentVersion:
-		return fmt.Errorf("unsupported trace version %d: this release reads versions %d to %d", t.Version, Version, CurrentVersion)
+	case t.Version < Version || t.Version > currentVersion:
+		return fmt.Errorf("unsupported trace version %d: this release reads versions %d to %d", t.Version, Version, currentVersion)
 	case len(t.Nodes) == 0:
 		return errors.New("the header lists no nodes")
 	case t.Expect != "" && t.Expect != ExpectViolation && t.Expect != ExpectNone:

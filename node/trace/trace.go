@@ -14,9 +14,9 @@ const Format = "molly-trace"
 // Version is the oldest format version that this package reads.
 const Version = 1
 
-// CurrentVersion is the format version that this package writes. Version 2 adds seeds, times, client
+// currentVersion is the format version that this package writes. Version 2 adds seeds, times, client
 // operations, the stabilize event, and an end marker that reveals truncation.
-const CurrentVersion = 2
+const currentVersion = 2
 
 // Header is the first line of a trace.
 type Header struct {
@@ -90,7 +90,7 @@ type Trace struct {
 
 // Of records a world's execution so far, and fills in the header's format and system fields.
 func Of(w *node.World, h Header) *Trace {
-	h.Format, h.Version = Format, CurrentVersion
+	h.Format, h.Version = Format, currentVersion
 	h.System, h.Nodes, h.Order = w.System.Name, w.System.Nodes, w.System.Order.String()
 	t := &Trace{Header: h}
 	for _, e := range w.Events() {
@@ -188,13 +188,13 @@ func (t *Trace) Actions() ([]node.Action, error) {
 				name = r.From
 				to, ok := number[r.To]
 				if !ok {
-					return nil, &RecordError{i, "unknown node " + quote(r.To)}
+					return nil, &recordError{i, "unknown node " + quote(r.To)}
 				}
 				a.To = to
 			}
 			n, ok := number[name]
 			if !ok {
-				return nil, &RecordError{i, "unknown node " + quote(name)}
+				return nil, &recordError{i, "unknown node " + quote(name)}
 			}
 			a.Node = n
 		} else if r.Do == node.Change {

@@ -59,8 +59,8 @@ type Expectation struct {
 
 }
 
-// Setting formats the failure model, and the nodes, roles and constants that the expectation sets.
-func (e Expectation) Setting() string {
+// setting formats the failure model, and the nodes, roles and constants that the expectation sets.
+func (e Expectation) setting() string {
 	text := e.failureModel()
 	if e.Own {
 		text += " nodes=" + strings.Join(e.Nodes, ",")
@@ -78,7 +78,7 @@ func (e Expectation) Setting() string {
 func assignNames(list []Expectation) {
 	same := map[string]int{}
 	for i := range list {
-		list[i].Name = list[i].Setting()
+		list[i].Name = list[i].setting()
 		same[list[i].Name]++
 		if same[list[i].Name] > 1 {
 			list[i].Name += fmt.Sprintf(" #%d", same[list[i].Name])
@@ -89,7 +89,7 @@ func assignNames(list []Expectation) {
 // String writes the expectation in one line, such as "⟨4,2,0⟩ → counterexample
 // omit=a:b:1".
 func (e Expectation) String() string {
-	text := e.Setting() + " → " + string(e.Verdict)
+	text := e.setting() + " → " + string(e.Verdict)
 	if len(e.Faults) > 0 {
 		text += " " + Written(e.Faults)
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"molly/internal/proof/portfolio"
+	"molly/internal/proof/trusted/proofcheck"
 )
 
 // Each forgery keeps the evidence of a true proof, and claims something that this kind of evidence
@@ -53,7 +54,7 @@ func TestForgedClaimsAreRejected(t *testing.T) {
 			{reason: "only never invariants", edit: func(c *Certificate) { c.Recovery = 1 }},
 			{reason: "only never invariants", edit: func(c *Certificate) { c.Recovery = UnknownRecovery }},
 			{reason: "field progress needs", edit: func(c *Certificate) {
-				c.Recovery, c.Abstraction.Progress = UnknownRecovery, &ProgressProof{}
+				c.Recovery, c.Abstraction.Progress = UnknownRecovery, &proofcheck.ProgressProof{}
 			}},
 			{reason: "only clauses and an abstraction", edit: func(c *Certificate) { c.States = 1 }},
 			{reason: "field inboxes", edit: func(c *Certificate) { c.Inboxes = true }},

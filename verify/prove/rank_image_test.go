@@ -183,7 +183,7 @@ func (x *image) follow(t *testing.T) (difference string, err error) {
 
 // rankedModel returns the model in which term has ranks, and the sets that the search would drop, or nil.
 func rankedModel(t *testing.T, p *datalog.Program, o Options, gap int64) *model {
-	o.MaxValues, o.rankings = math.MaxInt16, []Ranking{{Counter: "term/2", Gap: gap}}
+	o.MaxValues, o.rankings = math.MaxInt16, []translate.Ranking{{Counter: "term/2", Gap: gap}}
 	x := &rankSearch{program: p, options: o}
 	if err := x.guessDead(t.Context()); errors.As(err, new(*UnsupportedError)) {
 		return nil

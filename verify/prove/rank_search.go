@@ -151,7 +151,7 @@ func (x *rankSearch) refine(ctx context.Context, failure error) error {
 		return growth.model.whyRanksGrow(*growth.counter)
 	default:
 		o.relativeTimes, o.pastCrashes = growth.model.relativeTimes, growth.model.pastCrashes
-		counter := Ranking{Counter: growth.counter.Name(growth.model.Program), Gap: 1}
+		counter := translate.Ranking{Counter: growth.counter.Name(growth.model.Program), Gap: 1}
 		o.rankings = append(slices.Clone(o.rankings), counter)
 	}
 	return x.guessDead(ctx)

@@ -112,7 +112,7 @@ func (m *model) missingCap(columns []translate.Column) string {
 	return ""
 }
 
-// aliveError reports that a rule can look up an old tuple that follows from a column of [Ranking.Dead].
+// aliveError reports that a rule can look up an old tuple that follows from a column of [translate.Ranking.Dead].
 type aliveError struct{ origin string }
 
 func (e *aliveError) Error() string { return "a rule looks up old tuples of " + e.origin }

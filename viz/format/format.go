@@ -48,8 +48,8 @@ func Names() []string {
 	return list
 }
 
-// Endings lists the file extensions of all formats.
-func Endings() []string {
+// endings lists the file extensions of all formats.
+func endings() []string {
 	var list []string
 	for _, f := range All() {
 		list = append(list, f.Endings...)
@@ -62,8 +62,8 @@ func ByName(name string) (f Format, found bool) {
 	return find(func(f Format) bool { return f.Name == name })
 }
 
-// ByPath finds a file's format by its extension, ignoring case.
-func ByPath(path string) (f Format, found bool) {
+// byPath finds a file's format by its extension, ignoring case.
+func byPath(path string) (f Format, found bool) {
 	extension := strings.ToLower(filepath.Ext(path))
 	return find(func(f Format) bool { return slices.Contains(f.Endings, extension) })
 }

@@ -32,19 +32,19 @@ func TestFormats(t *testing.T) {
 			t.Errorf("%s: %s", name, got)
 		}
 		for _, ending := range f.Endings {
-			if !slices.Contains(Endings(), ending) {
+			if !slices.Contains(endings(), ending) {
 				t.Errorf("%s is no ending", ending)
 			}
-			if g, found := ByPath("some/file" + ending); !found || g.Name != name {
+			if g, found := byPath("some/file" + ending); !found || g.Name != name {
 				t.Errorf("%s: %v, %s", ending, found, g.Name)
 			}
 		}
 	}
-	if f, found := ByPath("A.SVG"); !found || f.Name != "svg" {
+	if f, found := byPath("A.SVG"); !found || f.Name != "svg" {
 		t.Errorf("%v, %s", found, f.Name)
 	}
 	for _, path := range []string{"picture", "picture.gif", ".svg.old", ""} {
-		if f, found := ByPath(path); found {
+		if f, found := byPath(path); found {
 			t.Errorf("%q: %s", path, f.Name)
 		}
 	}
@@ -71,7 +71,7 @@ func TestTooLarge(t *testing.T) {
 func TestWrite(t *testing.T) {
 	picture := &scene.Scene{W: 40, H: 20, Face: scene.NewTypeface(scene.Sans)}
 	path := filepath.Join(t.TempDir(), "picture.svg")
-	file, err := File(path)
+	file, err := fileTarget(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +89,7 @@ func TestWrite(t *testing.T) {
 		t.Errorf("%v, %.60q", err, standard.String())
 	}
 	for path, want := range map[string]string{"a.gif": "unknown extension .gif: choose .svg, .pdf, .png, .dot, .gv, .tikz, .tex", "a": "missing file extension: choose .svg, .pdf, .png, .dot, .gv, .tikz, .tex"} {
-		if _, err := File(path); err == nil || err.Error() != want {
+		if _, err := fileTarget(path); err == nil || err.Error() != want {
 			t.Errorf("%s: %v", path, err)
 		}
 	}

@@ -17,12 +17,12 @@ type Target struct {
 	Format Format
 }
 
-// File returns the target for a file, in the format of its extension.
-func File(path string) (Target, error) {
-	if f, found := ByPath(path); found {
+// fileTarget returns the target for a file, in the format of its extension.
+func fileTarget(path string) (Target, error) {
+	if f, found := byPath(path); found {
 		return Target{path, f}, nil
 	}
-	all := strings.Join(Endings(), ", ")
+	all := strings.Join(endings(), ", ")
 	if ending := strings.ToLower(filepath.Ext(path)); ending != "" {
 		return Target{}, fmt.Errorf("unknown extension %s: choose %s", ending, all)
 	}
@@ -39,7 +39,7 @@ func Targets(paths []string, standard string) ([]Target, error) {
 		}
 		if path != "-" {
 			var err error
-			if list[i], err = File(path); err != nil {
+			if list[i], err = fileTarget(path); err != nil {
 				return nil, fmt.Errorf("%s: %w", path, err)
 			}
 			continue

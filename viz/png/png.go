@@ -11,8 +11,8 @@ import (
 	"molly/viz/scene"
 )
 
-// Resolution is the default pixels per inch, unless the picture is too large.
-const Resolution = 192
+// defaultResolution is the default pixels per inch, unless the picture is too large.
+const defaultResolution = 192
 
 // The resolution is lowered to stay within these pixel counts, per side and in total.
 const (
@@ -24,7 +24,7 @@ const (
 func Scale(s *scene.Scene) float64 {
 	resolution := s.Resolution
 	if resolution <= 0 {
-		resolution = Resolution
+		resolution = defaultResolution
 	}
 	return min(resolution/72, maxSide/max(s.W, s.H), math.Sqrt(maxPixels/(s.W*s.H)))
 }

@@ -37,14 +37,14 @@ func (t Text) scaled(by float64) Shape {
 	return t
 }
 
-// Left returns the x coordinate at which the text begins.
-func (t Text) Left(f *Typeface) float64 {
+// left returns the x coordinate at which the text begins.
+func (t Text) left(f *Typeface) float64 {
 	return t.At.X - f.Width(t.String, t.Size, t.Bold)*[...]float64{Start: 0, Middle: 0.5, End: 1}[t.Anchor]
 }
 
 // Box returns the text's bounding box.
 func (t Text) Box(f *Typeface) Box {
-	left := t.Left(f)
+	left := t.left(f)
 	return Box{left, t.At.Y - Ascent*t.Size, left + f.Width(t.String, t.Size, t.Bold), t.At.Y + Descent*t.Size}
 }
 

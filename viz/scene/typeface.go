@@ -113,7 +113,7 @@ type Run struct {
 // Runs splits a text at the characters that the font lacks.
 func (f *Typeface) Runs(t Text) []Run {
 	var list []Run
-	x := t.Left(f)
+	x := t.left(f)
 	for _, r := range t.String {
 		missing := !f.Has(r, t.Bold)
 		if last := len(list) - 1; last >= 0 && !missing && !list[last].Missing {

@@ -75,7 +75,7 @@ func (w *writer) item(it scene.Item) {
 }
 
 func (w *writer) path(p scene.Path) {
-	w.out.WriteString(`<path d="` + PathData(p) + `"`)
+	w.out.WriteString(`<path d="` + pathData(p) + `"`)
 	w.attributes(PathStyle(p))
 	w.out.WriteString("/>\n")
 }
@@ -106,8 +106,8 @@ func PathStyle(p scene.Path) []string {
 	return list
 }
 
-// PathData returns a path's d attribute.
-func PathData(p scene.Path) string {
+// pathData returns a path's d attribute.
+func pathData(p scene.Path) string {
 	var parts []string
 	for _, s := range p.Steps {
 		switch s.Kind {

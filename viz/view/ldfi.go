@@ -19,13 +19,13 @@ import (
 
 // LDFIStyle selects the lineage diagram of the LDFI paper: tuples only, with messages as dashed edges.
 type LDFIStyle struct {
-	// Support is the number of the highlighted support, from 1 to MaxSupport, or 0 for none.
+	// Support is the number of the highlighted support, from 1 to maxSupport, or 0 for none.
 	// Supports with fewer messages come first.
 	Support int
 }
 
-// MaxSupport is the number of supports that are enumerated.
-const MaxSupport = 32
+// maxSupport is the number of supports that are enumerated.
+const maxSupport = 32
 
 // A StyleError explains why a lineage cannot be drawn in the requested style.
 type StyleError string
@@ -52,7 +52,7 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	if roots == nil {
 		return nil, StyleError("the tuple has no derivation, with or without the faults; the default style shows why")
 	}
-	supports, complete, err := support.Enumerate(ctx, run, goal, MaxSupport)
+	supports, complete, err := support.Enumerate(ctx, run, goal, maxSupport)
 	if err != nil {
 		return nil, err
 	}

@@ -39,7 +39,7 @@ func TestSupportsAgreeWithRuns(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		supports, complete, err := support.Enumerate(t.Context(), runOf(nil), support.Goal{goal.Fact}, MaxSupport)
+		supports, complete, err := support.Enumerate(t.Context(), runOf(nil), support.Goal{goal.Fact}, maxSupport)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -108,9 +108,9 @@ func (r *Result) Breaks(p *datalog.Program, free *Result) bool {
 	return len(r.Violated(p)) > 0 || len(r.Never(p)) > 0 || len(r.Lost(p, free)) > 0
 }
 
-// Keys returns a line for each tuple, firing, message and overflow, in this order;
+// keys returns a line for each tuple, firing, message and overflow, in this order;
 // two runs are the same when their lines are.
-func (r *Result) Keys() []string {
+func (r *Result) keys() []string {
 	var lines []string
 	for _, t := range r.Tuples {
 		lines = append(lines, "tuple "+r.format(t))
@@ -144,7 +144,7 @@ func (r *Result) Keys() []string {
 }
 
 // String joins the lines of Keys.
-func (r *Result) String() string { return strings.Join(r.Keys(), "\n") }
+func (r *Result) String() string { return strings.Join(r.keys(), "\n") }
 
 func (r *Result) format(t Tuple) string {
 	return fmt.Sprintf("%s@%d", datalog.FormatTuple(r.program.Relations[t.Relation].Name, t.Args), t.Time)

@@ -129,9 +129,9 @@ func (r *run) add(t Tuple) bool {
 	return true
 }
 
-// Seen returns the relation and time that an atom reads. Time is -1 before the atom's absolute
+// seen returns the relation and time that an atom reads. Time is -1 before the atom's absolute
 // time.
-func Seen(p *datalog.Program, a datalog.Atom, now int) Where {
+func seen(p *datalog.Program, a datalog.Atom, now int) Where {
 	switch {
 	case a.At > now:
 		return Where{a.Relation, -1}
@@ -151,7 +151,7 @@ func timeless(p *datalog.Program, rel datalog.RelID) bool {
 
 // instancesOf returns a rule's instances at a time that hold, and those that overflow.
 func (r *run) instancesOf(rule *datalog.Rule, now int) (holding, overflowing []Instance) {
-	read := func(a datalog.Atom) []Tuple { return r.tuples[Seen(r.program, a, now)] }
+	read := func(a datalog.Atom) []Tuple { return r.tuples[seen(r.program, a, now)] }
 	present := func(a datalog.Atom, p Pattern) bool {
 		for _, t := range read(a) {
 			r.work.Looked++

@@ -20,9 +20,9 @@ const (
 
 // The roles of a server.
 const (
-	Follower  = "follower"
-	Candidate = "candidate"
-	Leader    = "leader"
+	follower  = "follower"
+	candidate = "candidate"
+	leader    = "leader"
 )
 
 // Server is the state of a Raft server.
@@ -101,7 +101,7 @@ func (s *Server) follow(c *actor.Context, term int) {
 		s.Voted = ""
 	}
 	s.Term = max(s.Term, term)
-	s.Role, s.Votes, s.Match, s.Next = Follower, nil, nil, nil
+	s.Role, s.Votes, s.Match, s.Next = follower, nil, nil, nil
 	c.Clear("heartbeat")
 	c.Clear("retry")
 	c.Reset("election", electionTimeout, electionTimeout)
@@ -114,7 +114,7 @@ func (s *Server) Timer(c *actor.Context, name string) {
 	case "election":
 		c.Reset("election", electionTimeout, electionTimeout)
 		if slices.Contains(s.Members(), c.Name()) {
-			s.Role, s.Term, s.Voted, s.Votes = Candidate, s.Term+1, c.Name(), []string{c.Name()}
+			s.Role, s.Term, s.Voted, s.Votes = candidate, s.Term+1, c.Name(), []string{c.Name()}
 			s.requestVotes(c)
 		}
 	case "heartbeat":
@@ -148,10 +148,10 @@ func (s *Server) maybeLead(c *actor.Context) {
 	if s.bugs.DuplicateVotes {
 		enough = 2*len(s.Votes) > len(s.Members())
 	}
-	if s.Role != Candidate || !enough {
+	if s.Role != candidate || !enough {
 		return
 	}
-	s.Role, s.Votes = Leader, nil
+	s.Role, s.Votes = leader, nil
 	c.Clear("election")
 	c.Clear("retry")
 	c.SetAfter("heartbeat", heartbeatInterval)
@@ -249,20 +249,20 @@ func (s *Server) Message(c *actor.Context, from string, message any) {
 	case Appended:
 		s.appended(c, from, m)
 	case Led:
-		if s.Role == Leader && m.Term == s.Term {
+		if s.Role == leader && m.Term == s.Term {
 			s.lead(c)
 		}
 	}
 }
 
 func (s *Server) vote(c *actor.Context, from string, m RequestVote) {
-	wasCandidate := s.Role == Candidate
+	wasCandidate := s.Role == candidate
 	if m.Term > s.Term {
 		s.follow(c, m.Term)
 	}
 	index, term := s.last()
 	fresh := m.LastTerm > term || (m.LastTerm == term && m.LastIndex >= index)
-	granted := m.Term == s.Term && (s.Voted == "" || s.Voted == from) && fresh && s.Role == Follower
+	granted := m.Term == s.Term && (s.Voted == "" || s.Voted == from) && fresh && s.Role == follower
 	if granted && !(s.bugs.ForgetVote && wasCandidate) {
 		s.Voted = from
 		postponeElection(c)
@@ -274,7 +274,7 @@ func (s *Server) voted(c *actor.Context, from string, m Vote) {
 	switch {
 	case m.Term > s.Term:
 		s.follow(c, m.Term)
-	case s.Role != Candidate || !m.Granted || (m.Term < s.Term && !s.bugs.OldVotes):
+	case s.Role != candidate || !m.Granted || (m.Term < s.Term && !s.bugs.OldVotes):
 	case s.bugs.DuplicateVotes || !slices.Contains(s.Votes, from):
 		s.Votes = append(s.Votes, from)
 		s.maybeLead(c)
@@ -286,7 +286,7 @@ func (s *Server) appendFrom(c *actor.Context, from string, m Append) {
 		c.Send(from, Appended{s.Term, false, 0})
 		return
 	}
-	if m.Term > s.Term || s.Role != Follower {
+	if m.Term > s.Term || s.Role != follower {
 		s.follow(c, m.Term)
 	}
 	postponeElection(c)
@@ -316,7 +316,7 @@ func (s *Server) appended(c *actor.Context, from string, m Appended) {
 	switch {
 	case m.Term > s.Term:
 		s.follow(c, m.Term)
-	case s.Role != Leader || m.Term < s.Term || s.Match == nil:
+	case s.Role != leader || m.Term < s.Term || s.Match == nil:
 	case m.OK:
 		s.Match[from] = max(s.Match[from], m.Match)
 		s.Next[from] = max(s.Next[from], m.Match+1)
@@ -329,7 +329,7 @@ func (s *Server) appended(c *actor.Context, from string, m Appended) {
 // Command handles a client request or a membership change.
 func (s *Server) Command(c *actor.Context, command any) {
 	s.changed = 0
-	if s.Role != Leader {
+	if s.Role != leader {
 		c.Note("not the leader")
 		return
 	}

@@ -86,7 +86,7 @@ type peer struct {
 	changed int
 }
 
-func (p peer) Leads() bool        { return p.s.Role == Leader }
+func (p peer) Leads() bool        { return p.s.Role == leader }
 func (p peer) Term() uint64       { return uint64(p.s.Term) }
 func (p peer) Commit() uint64     { return uint64(p.s.Commit) }
 func (p peer) First() uint64      { return 1 }

@@ -16,8 +16,8 @@ import (
 	"molly/node/actor"
 )
 
-// Degree is the maximum number of children of a peer.
-const Degree = 2
+// degree is the maximum number of children of a peer.
+const degree = 2
 
 // Durations in a timed simulation.
 const (
@@ -28,7 +28,7 @@ const (
 
 // The states of a peer.
 const (
-	Joining = "joining"
+	joining = "joining"
 	Joined  = "joined"
 )
 
@@ -75,7 +75,7 @@ func (p *Peer) Start(c *actor.Context) {
 
 // join sends a Join and sets the retry timer.
 func (p *Peer) join(c *actor.Context, target string, down bool) {
-	p.State, p.Parent, p.Target, p.Down = Joining, "", target, down
+	p.State, p.Parent, p.Target, p.Down = joining, "", target, down
 	c.Send(target, Join{down})
 	c.Reset("join", joinTimeout, 0)
 }
@@ -98,7 +98,7 @@ func (p *Peer) Timer(c *actor.Context, name string) {
 
 // Message implements actor.Actor.
 func (p *Peer) Message(c *actor.Context, from string, message any) {
-	awaited := p.State == Joining && p.Target == from
+	awaited := p.State == joining && p.Target == from
 	switch m := message.(type) {
 	case Join:
 		p.handleJoin(c, from, m.Down)
@@ -127,13 +127,13 @@ func (p *Peer) Message(c *actor.Context, from string, message any) {
 // handleJoin handles a Join from another peer.
 func (p *Peer) handleJoin(c *actor.Context, from string, down bool) {
 	switch {
-	case p.State == Joining && p.Target == from:
+	case p.State == joining && p.Target == from:
 		if p.Fitter == from {
 			c.Send(from, Lead{}) // the first Lead may have been lost
 		}
-	case p.State == Joining && !p.race:
+	case p.State == joining && !p.race:
 		// Ignore the request; the sender retries.
-	case p.State == Joining: // the race
+	case p.State == joining: // the race
 		if p.accept(c, from) {
 			p.joined(c, "")
 			if p.Fitter != "" {
@@ -154,7 +154,7 @@ func (p *Peer) handleJoin(c *actor.Context, from string, down bool) {
 // accept adds a child if there is room.
 func (p *Peer) accept(c *actor.Context, from string) bool {
 	if !slices.Contains(p.Children, from) {
-		if len(p.Children) == Degree {
+		if len(p.Children) == degree {
 			return false
 		}
 		p.Children = append(p.Children, from)

@@ -12,7 +12,7 @@
 // killed only if a test that passes without mutants fails, hangs or runs out of memory with that
 // mutant alone. One mutant can mask another, so the score is a lower bound.
 //
-// equivalent.txt lists the mutants that cannot change behavior. See also CONTRIBUTING.md.
+// equivalent.txt lists the mutants that cannot change behavior. See also docs/internals/testing.md.
 package main
 
 import (

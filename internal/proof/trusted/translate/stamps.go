@@ -18,7 +18,7 @@ import (
 // InFlight is the name of the cap on the sendings that a FIFO link, or a queue for one message, holds.
 const InFlight = "in-flight"
 
-// RanksStamps reports whether the state has stamps; see [datalog.FreshStamp].
+// RanksStamps reports whether the state has stamps, which package datalog describes.
 func (m *Model) RanksStamps() bool {
 	return (m.Spec.Reliable && m.Spec.FIFO) || m.Program.KeepsCopies(m.Spec)
 }
