@@ -390,7 +390,7 @@ func testCommand(t *testing.T, command string) {
 	}
 }
 
-// The tests that docs/internals/architecture.md names exist.
+// The tests that docs/internals/testing.md names exist.
 func TestNamedTests(t *testing.T) {
 	var sources strings.Builder
 	for _, room := range []string{
@@ -415,10 +415,10 @@ func TestNamedTests(t *testing.T) {
 			sources.Write(text)
 		}
 	}
-	for _, row := range rows(t, readPage(t, "docs/internals/architecture.md"), "| Component | Compared with | Tests |") {
+	for _, row := range rows(t, readPage(t, "docs/internals/testing.md"), "| Component | Compared with | Tests |") {
 		for _, name := range regexp.MustCompile(`\bTest\w+`).FindAllString(row[2], -1) {
 			if !strings.Contains(sources.String(), "func "+name+"(") {
-				t.Errorf("architecture.md names %s, but there is no such test", name)
+				t.Errorf("testing.md names %s, but there is no such test", name)
 			}
 		}
 	}

@@ -45,8 +45,7 @@ func decidesSpecs(pkg string) bool {
 	if isIn("explore", "node", "sim", "internal/code/live", "internal/code/process", "internal/code/dedalus") {
 		return false
 	}
-	shared := pkg == "." || isIn("internal/front/verification", "internal/front/proving")
-	return shared || isIn(slices.Concat(directories[base], directories[engine], directories[output])...)
+	return partOf(pkg) <= partOf(".") || isIn("internal/front/verification", "internal/front/proving")
 }
 
 // clockUses returns the references to [clockFunctions] in a file.

@@ -14,33 +14,26 @@ import (
 	"testing"
 )
 
-// A package may import its own layer and lower layers. Base packages import only each other, and
-// nothing imports the development tools.
-type layer int
+// parts lists the directory trees from the lowest to the highest. A package belongs to the longest
+// match, and may import its own part and earlier ones. "." is only the root.
+var parts = []string{
+	"internal/base",
 
-const (
-	base layer = iota + 1
-	engine
-	output
-	front
-	dev
-)
+	// The engine for specs.
+	"failure", "protocols", "dedalus", "eval", "internal/spec", "internal/bdd", "hazard", "internal/facts", "provenance",
+	"internal/proof/trusted", "internal/legacy", "verify", "internal/runs", "internal/explain", "internal/proof", "verify/prove",
+	"internal/decide", "sweep", "verify/coverage", "verify/expect", "verify/repair", "internal/lint",
 
-func (l layer) String() string {
-	return [...]string{"none", "base", "engine", "output", "front", "dev"}[l]
-}
+	// The engine for code.
+	"history", "sim", "node", "explore", "node/session", "node/script", "node/nodetest", "node/sample", "internal/code",
 
-// directories assigns directory trees to layers. The longest match wins; "." is only the root.
-var directories = map[layer][]string{
-	base: {"internal/base"},
-	engine: {
-		"dedalus", "eval", "failure", "hazard", "protocols", "provenance", "sweep", "verify",
-		"explore", "history", "node", "sim",
-		"internal/code", "internal/decide", "internal/explain", "internal/legacy", "internal/proof", "internal/runs", "internal/spec",
-	},
-	output: {"export", "internal/output", "viz"},
-	front:  {".", "cluster", "cmd", "docs", "examples", "internal/front", "mcp", "node/etcdraft/cmd", "node/host"},
-	dev:    {"internal/dev"},
+	// Output.
+	"viz", "internal/output", "export",
+
+	// Front ends.
+	"docs", ".", "internal/front", "node/host", "node/etcdraft", "mcp", "cmd", "cluster", "examples",
+
+	"internal/dev",
 }
 
 // independent lists packages that cross-check the optimized engine. They must not import it,
@@ -54,13 +47,12 @@ func within(pkg, directory string) bool {
 	return pkg == directory || strings.HasPrefix(pkg, directory+"/")
 }
 
-func layerOf(pkg string) (found layer) {
-	longest := 0
-	for l, list := range directories {
-		for _, directory := range list {
-			if within(pkg, directory) && len(directory) > longest {
-				found, longest = l, len(directory)
-			}
+// partOf returns the index of a package's part, or -1.
+func partOf(pkg string) int {
+	found := -1
+	for i, directory := range parts {
+		if within(pkg, directory) && (found < 0 || len(directory) > len(parts[found])) {
+			found = i
 		}
 	}
 	return found
@@ -105,17 +97,17 @@ func importGraph(t *testing.T) map[string][]string {
 	return graph
 }
 
-// layerViolations returns the packages without a layer and the upward imports.
+// layerViolations returns the packages without a part and the upward imports.
 func layerViolations(graph map[string][]string) (found []string) {
 	for pkg, imports := range graph {
-		from := layerOf(pkg)
-		if from == 0 {
-			found = append(found, pkg+" belongs to no layer")
+		from := partOf(pkg)
+		if from < 0 {
+			found = append(found, pkg+" belongs to no part")
 			continue
 		}
 		for _, imported := range imports {
-			if to := layerOf(imported); to > from {
-				found = append(found, pkg+" ("+from.String()+") imports "+imported+" ("+to.String()+")")
+			if partOf(imported) > from {
+				found = append(found, pkg+" imports "+imported+", which is in a higher part")
 			}
 		}
 	}
@@ -138,11 +130,11 @@ func TestEachPartIsDescribed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	parts, err := os.ReadDir("../..")
+	internal, err := os.ReadDir("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for prefix, list := range map[string][]fs.DirEntry{"": entries, "internal/": parts} {
+	for prefix, list := range map[string][]fs.DirEntry{"": entries, "internal/": internal} {
 		for _, e := range list {
 			name := prefix + e.Name()
 			hasCode, _ := filepath.Glob(filepath.Join("../../..", name, "*.go")) // the pattern is valid
@@ -159,12 +151,14 @@ func TestLayerViolationsAreFound(t *testing.T) {
 		"internal/base/shell":  {"failure"},
 		"internal/output/text": {"internal/output/ansi", "internal/front/cli"},
 		"newcomer":             nil,
+		"verify":               {"provenance", "verify/prove"},
 	})
 	want := []string{
-		"eval (engine) imports viz/scene (output)",
-		"internal/base/shell (base) imports failure (engine)",
-		"internal/output/text (output) imports internal/front/cli (front)",
-		"newcomer belongs to no layer",
+		"eval imports viz/scene, which is in a higher part",
+		"internal/base/shell imports failure, which is in a higher part",
+		"internal/output/text imports internal/front/cli, which is in a higher part",
+		"newcomer belongs to no part",
+		"verify imports verify/prove, which is in a higher part",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
