@@ -323,7 +323,7 @@ func (f *testFlags) junitReport(found outcomes) junit.Suites {
 	again := func(x expect.Tested, r expect.Result) string {
 		return text.TestCommand(x.File, f.sources.include, r)
 	}
-	suites := append(junit.OfExpectations(found.tested, again), junit.OfTraces(found.replayed, text.ReplayCommand)...)
+	suites := append(expectationSuites(found.tested, again), junit.OfTraces(found.replayed, text.ReplayCommand)...)
 	report := junit.Suites{Name: "molly test"}
 	report.Add(failChanges(suites, found.changes)...)
 	return report

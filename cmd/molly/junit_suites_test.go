@@ -1,4 +1,4 @@
-package junit_test
+package main
 
 import (
 	"bytes"
@@ -15,7 +15,7 @@ import (
 
 // A suite counts its cases by result: passed, failed, error, not reached and given up. An error in
 // the file is also a case.
-func TestReport(t *testing.T) {
+func TestExpectationSuites(t *testing.T) {
 	one := func(line int) expect.Expectation {
 		return expect.Expectation{Name: []string{"⟨2,1,0⟩", "⟨2,1,0⟩ #2", "⟨2,1,0⟩ #3", "⟨2,1,0⟩ #4", "⟨2,1,0⟩ #5"}[line-1], Pos: datalog.Position{File: "a.ded", Line: line, Column: 1}, Spec: failure.Spec{EOT: 2, EFF: 1}, Verdict: expect.Certified}
 	}
@@ -31,7 +31,7 @@ func TestReport(t *testing.T) {
 	}}
 	var got bytes.Buffer
 	report := junit.Suites{Name: "molly test"}
-	report.Add(junit.OfExpectations(files, func(f expect.Tested, x expect.Result) string { return "molly verify " + f.Name })...)
+	report.Add(expectationSuites(files, func(f expect.Tested, x expect.Result) string { return "molly verify " + f.Name })...)
 	if err := junit.Write(&got, report); err != nil {
 		t.Fatal(err)
 	}
