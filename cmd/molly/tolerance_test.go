@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"molly/internal/dev/bundled"
+	"molly/internal/dev/volume"
 )
 
 var wholeTable = flag.Bool("tolerance", false, "check the tolerance table for all protocols")
@@ -28,8 +29,10 @@ func TestToleranceTable(t *testing.T) {
 	}
 	args := []string{"tolerance", "--format", "markdown"}
 	if !*wholeTable {
-		args = append(args, "--timeout-each", "0", "delivery/simple", "delivery/retry", "delivery/classic",
-			"delivery/counter", "replication/append", "replication/wal")
+		quick := []string{
+			"delivery/simple", "delivery/retry", "delivery/classic", "delivery/counter", "replication/append", "replication/wal",
+		}
+		args = append(append(args, "--timeout-each", "0"), volume.Sample(3, quick)...)
 	} else {
 		args = append(append(args, "--timeout-each", "90s"), names...)
 	}

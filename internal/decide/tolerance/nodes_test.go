@@ -3,6 +3,8 @@ package tolerance
 import (
 	"fmt"
 	"testing"
+
+	"molly/internal/dev/volume"
 )
 
 func TestLargestRoleGrows(t *testing.T) {
@@ -11,7 +13,7 @@ func TestLargestRoleGrows(t *testing.T) {
 		never(S) :- ask(S, _), count<C : ask(S, C)> > 2;
 		sometimes("asked") :- ask(S, C), member(S, C);`
 	const roles = `role server = "s"; role client = "c1", "c2";`
-	for _, test := range []struct{ directive, roles, want string }{
+	for _, test := range volume.Sample(3, []struct{ directive, roles, want string }{
 		{"", roles, "[client=c1,c2,c3] [s c1 c2 c3] no loss: breaks"},
 		{"crashes=1 crashable=client pauses=1 pausable=c2 lossy=client->server,client->client", roles,
 			"[client=c1,c2,c3] [s c1 c2 c3] no loss, lossy c1->c1,c1->c2,c1->c3,c1->s,c2->c1,c2->c2,c2->c3,c2->s," +
@@ -21,7 +23,7 @@ func TestLargestRoleGrows(t *testing.T) {
 		{"", `role server = "s"; role client = "c";`, "[client=c,d] [s c d] no loss: proved"},
 		{"", `role server = "server"; role client = "client";`, "[] [server client] no loss: not applicable"},
 		{"nodes=s,c,x1,x2", `role server = "s"; role client = "c";`, "[] [s c x1 x2 x3] no loss: proved"},
-	} {
+	}) {
 		row := analyze(t, "// molly: eot=2 eff=2 loss=no "+test.directive+"\n"+test.roles+rules).Row("nodes+1")
 		if got := fmt.Sprintf("%v %v %s: %s", row.Roles, row.Nodes, row.Spec.More(), row.Verdict); got != test.want {
 			t.Errorf("%s %s:\n got %s\nwant %s", test.directive, test.roles, got, test.want)

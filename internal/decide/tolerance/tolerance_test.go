@@ -73,7 +73,7 @@ value(N, "b") :- age(N, K), K * K == 3;
 `
 
 func TestRows(t *testing.T) {
-	for _, test := range []struct {
+	for _, test := range volume.Sample(3, []struct {
 		name, spec string
 		want       map[string]string // the results of some rows
 	}{
@@ -188,7 +188,7 @@ func TestRows(t *testing.T) {
 			never("negative", N) :- sum(N, X), X < 0;`, map[string]string{
 			"duplication": "undecided: ",
 		}},
-	} {
+	}) {
 		t.Run(test.name, func(t *testing.T) {
 			if strings.Contains(test.spec, unbounded) {
 				tier.Slow(t, "no row has a proof") // TestRowWithoutAProofIsLengthened checks one row
@@ -228,7 +228,7 @@ func TestHints(t *testing.T) {
 		heard("b", N)@async :- now(N, _);
 		pre(N) :- now(N, _);
 		post(N) :- heard("b", N);`
-	for _, test := range []struct{ rules, row, want string }{
+	for _, test := range volume.Sample(3, []struct{ rules, row, want string }{
 		{retry + `never(M) :- got(M), notin value(_, M);`, "restarts", "The spec has no stable relation, so a restart loses all state."},
 		{retry, "crashes=1", ""}, // the sender crashes, and the receiver is affected
 		{`head("b")@async :- boot("a");
@@ -239,7 +239,7 @@ func TestHints(t *testing.T) {
 			"Some facts or rules name a instead of its role, so they do not apply to a new node."},
 		{`role r = "a", "b"; go(r)@1..; never(N) :- go(N), count<M : go(M)> > 2;`, "nodes+1", ""},
 		{heard, "crashes=1", "No rule reads crash, so the invariant does not exempt the crashed node a."},
-	} {
+	}) {
 		if got := analyze(t, directive+test.rules).Row(test.row).Hint; got != test.want {
 			t.Errorf("%s: got %q, want %q", test.row, got, test.want)
 		}
@@ -292,6 +292,7 @@ func TestClassify(t *testing.T) {
 }
 
 func TestCoresDoNotAffectResults(t *testing.T) {
+	tier.Slow(t, "it computes a whole table twice")
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	var tables []string
 	for _, cores := range []int{1, 8} {

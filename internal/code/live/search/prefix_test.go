@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/internal/code/live"
+	"molly/internal/dev/tier"
 )
 
 // The first reduction needs no replay, so it survives an interrupt at the start of the first.
@@ -48,6 +49,7 @@ func TestPrefixNeedsItsOwnViolation(t *testing.T) {
 }
 
 func TestLongTraceIsReducedToOperationsLikeItsWitnesses(t *testing.T) {
+	tier.Slow(t, "it records a long run")
 	bubble(t, "kafka", func(t *testing.T) {
 		e, c, o := setup("kafka", "correct")
 		o.Plan.Rate = 300
