@@ -42,7 +42,7 @@ func decidesSpecs(pkg string) bool {
 	isIn := func(directories ...string) bool {
 		return slices.ContainsFunc(directories, func(d string) bool { return within(pkg, d) })
 	}
-	if isIn("explore", "node", "sim", "internal/code/live", "internal/code/process", "internal/code/dedalus") {
+	if isIn("explore", "node", "sim", "internal/code/live", "internal/code/simulator", "internal/code/process", "internal/code/dedalus") {
 		return false
 	}
 	return partOf(pkg) <= partOf(".") || isIn("internal/front/verification", "internal/front/proving")

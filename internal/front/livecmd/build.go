@@ -12,7 +12,7 @@ import (
 	"molly/internal/code/live"
 	"molly/internal/code/live/build"
 	"molly/internal/code/live/cluster"
-	"molly/internal/code/live/sim"
+	"molly/internal/code/simulator"
 	"molly/internal/front/cli"
 )
 
@@ -94,7 +94,7 @@ func isInUse(module string) bool {
 			if err != nil {
 				continue
 			}
-			targets, _ := sim.Targets(file, live.Config{Nodes: usualNodes})
+			targets, _ := simulator.Targets(file, live.Config{Nodes: usualNodes})
 			if slices.ContainsFunc(targets, func(t build.Target) bool { return t.File == module }) {
 				return true
 			}
@@ -109,7 +109,7 @@ func buildCluster(t *cli.Tool, c live.Config, flags []string) ([]string, error) 
 	if err != nil {
 		return nil, err
 	}
-	targets, err := sim.Targets(file, c)
+	targets, err := simulator.Targets(file, c)
 	if err != nil {
 		return nil, err
 	}

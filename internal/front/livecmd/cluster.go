@@ -13,9 +13,9 @@ import (
 	"molly/internal/code/live"
 	"molly/internal/code/live/cluster"
 	"molly/internal/code/live/option"
-	"molly/internal/code/live/sim"
 	"molly/internal/code/live/wasm"
 	"molly/internal/code/live/workload"
+	"molly/internal/code/simulator"
 	"molly/node/predicate"
 )
 
@@ -39,7 +39,7 @@ func (f *flags) applyCluster(set *pflag.FlagSet, args []string) error {
 		return fmt.Errorf("%s: no command has {{.Args}}, which stands for the arguments after --", c.Cluster)
 	}
 	if !set.Changed("simulate") {
-		c.Simulate = sim.Implied(file)
+		c.Simulate = simulator.Implied(file)
 	}
 	sources := []map[string]cluster.Option{file.Options}
 	if c.Simulate {

@@ -19,10 +19,10 @@ import (
 	"molly/internal/code/live/cluster"
 	"molly/internal/code/live/openflow"
 	"molly/internal/code/live/search"
-	"molly/internal/code/live/sim"
 	"molly/internal/code/live/stdio"
 	"molly/internal/code/live/tcp"
 	"molly/internal/code/live/wasm"
+	"molly/internal/code/simulator"
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 )
@@ -97,18 +97,18 @@ func newEngine(
 		}
 		e.Open, e.Jobs = (&tcp.Cluster{File: file}).Open, jobs
 		if c.Simulate {
-			simulator, err := sim.Load(ctx, file, c, out.showProgress)
+			loaded, err := simulator.Load(ctx, file, c, out.showProgress)
 			out.printf("")
 			if err != nil {
 				return nil, nil, cmp.Or(context.Cause(ctx), err)
 			}
-			e.Stale, e.FreeIdleMemory = simulator.Stale, simulator.FreeIdleMemory
-			for _, warning := range simulator.Warnings {
+			e.Stale, e.FreeIdleMemory = loaded.Stale, loaded.FreeIdleMemory
+			for _, warning := range loaded.Warnings {
 				out.printf("warning: %s\n", warning)
 			}
 			// The heap is mostly the memory of the modules, which is large and costs nothing to scan.
 			previous := debug.SetGCPercent(20)
-			e.Open, release = simulator.Open, func() { simulator.Close(); debug.SetGCPercent(previous) }
+			e.Open, release = loaded.Open, func() { loaded.Close(); debug.SetGCPercent(previous) }
 		}
 	case c.OpenFlow():
 		e.Open = openflow.Launcher(openflow.Process).Open
@@ -125,7 +125,7 @@ func newEngine(
 		}
 		e.FreeIdleMemory = program.FreeIdleMemory
 		if c.Simulate {
-			e.Open = sim.Standalone(program, c).Open
+			e.Open = simulator.Standalone(program, c).Open
 		}
 		if program.Manifest != nil {
 			e.Stale = program.Manifest.Stale(c.Command[0])

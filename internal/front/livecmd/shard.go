@@ -10,7 +10,7 @@ import (
 	"molly/internal/code/live"
 	"molly/internal/code/live/cluster"
 	"molly/internal/code/live/search"
-	"molly/internal/code/live/sim"
+	"molly/internal/code/simulator"
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/shardfile"
@@ -48,7 +48,7 @@ func (f *flags) beginShard(t *cli.Tool) error {
 	}
 	files := append([]string{f.config.Cluster}, f.config.Command...)
 	if file, err := cluster.Load(f.config.Cluster); err == nil && f.config.Simulate {
-		modules, _ := sim.Modules(file, f.config) // loading them reports the error
+		modules, _ := simulator.Modules(file, f.config) // loading them reports the error
 		files = append(files, slices.Compact(modules)...)
 	}
 	c := shardfile.Campaign{Command: "live", Runs: f.search.Runs, Versions: shardfile.VersionsOf(files...)}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/tetratelabs/wazero/api"
 
-	"molly/internal/code/live/sim/errno"
+	"molly/internal/code/simulator/errno"
 )
 
 // A Request is a system call of Linux on amd64.
