@@ -1,5 +1,6 @@
 // Package hazard uses a SAT solver to find admissible faults that make a circuit true. The hazard of an invariant is the circuit "it is
-// violated" (§4.3 of the LDFI paper, with the exact lineage of all executions instead of one).
+// violated" (§4.3 of the LDFI paper, with the exact lineage of all executions instead of one). The paper's own CLOCKS formula is
+// built in package provenance.
 //
 // A [Search] is an incremental query. A solution is an admissible scenario that satisfies every
 // literal given to [Search.Require] and contains no scenario given to [Search.Exclude]. Package

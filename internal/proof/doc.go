@@ -3,6 +3,7 @@
 //
 //   - search has the provers, which may guess freely.
 //   - trusted has the translations and checkers on which a proof rests. They import no search.
+//     docs/internals/proofs.md lists the other trusted code, such as the parser and the evaluators.
 //   - validate tests each proof on concrete runs of its spec.
 //   - portfolio has the prospects that a prover reports to its scheduler.
 //
