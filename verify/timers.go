@@ -58,16 +58,25 @@ const codeTimerReset = "timer-reset"
 // that a pause stops although only invariants depend on it, and about each that needs a message which never
 // arrives in two rounds in a row. It fails like [World.Verify].
 func (w *World) TimerResets(ctx context.Context, strategy Strategy) (list []Warning, err error) {
+	onlyInvariantsRead := w.program.OnlyInvariantsRead()
 	for _, t := range w.program.Timers() {
-		for _, check := range []func(context.Context, datalog.Timer, Strategy) (*Warning, error){w.restartedTimer, w.stoppedTimer} {
-			found, err := check(ctx, t, strategy)
-			if err != nil {
-				return list, err
-			}
-			if found != nil {
-				found.Code, found.Pos = codeTimerReset, t.Pos
-				list = append(list, *found)
-			}
+		ofProtocol := !w.program.Relations[t.Timeout].Ghost && !onlyInvariantsRead(t)
+		restarted, err := w.restartedTimer(ctx, t, ofProtocol, strategy)
+		if err != nil {
+			return list, err
+		}
+		if restarted != nil {
+			list = append(list, *restarted)
+		}
+		if !onlyInvariantsRead(t) {
+			continue
+		}
+		stopped, err := w.stoppedTimer(ctx, t, strategy)
+		if err != nil {
+			return list, err
+		}
+		if stopped != nil {
+			list = append(list, *stopped)
 		}
 	}
 	for _, e := range w.program.WithoutFaults().TimedEvents() {
@@ -101,10 +110,9 @@ func (w *World) interruptedTimer(ctx context.Context, e datalog.TimedEvent, stra
 	}, nil
 }
 
-func (w *World) restartedTimer(ctx context.Context, t datalog.Timer, strategy Strategy) (*Warning, error) {
+func (w *World) restartedTimer(ctx context.Context, t datalog.Timer, ofProtocol bool, strategy Strategy) (*Warning, error) {
 	probe, changing := w.program.WithRestarts(t)
 	// A timer of the protocol may simply need a longer run. One of an invariant has not expired in the pass.
-	ofProtocol := !w.program.Relations[t.Timeout].Ghost && !w.program.OnlyInvariantsRead(t)
 	if probe == nil || (ofProtocol && 2*t.After >= w.options.Spec.EOT) {
 		return nil, nil
 	}
@@ -124,6 +132,7 @@ func (w *World) restartedTimer(ctx context.Context, t datalog.Timer, strategy St
 	column := changing[max(slices.IndexFunc(changing, func(i int) bool { return old[i] != renewed[i] }), 0)]
 	name := headVariable(found.run.Program().Rule(found.derivation(found.premises[1]).Rule), column)
 	return &Warning{
+		Code: codeTimerReset, Pos: t.Pos,
 		Text: fmt.Sprintf("this timer never expires up to time %d, and restarts when %s changes from %v to %v %s",
 			w.options.Spec.EOT, name, old[column], renewed[column], found.when()),
 		Hint: fmt.Sprintf("each value of a head's variable has a timer of its own; leave %s out of the head", name),
@@ -140,6 +149,7 @@ func (w *World) stoppedTimer(ctx context.Context, t datalog.Timer, strategy Stra
 		return nil, err
 	}
 	return &Warning{
+		Code: codeTimerReset, Pos: t.Pos,
 		Text: "only invariants depend on this timer, but it runs at a node, whose pause stops it " + found.when(),
 		Hint: "to count every round, put the timer on the `never` rule, or declare its head `ghost`",
 	}, nil

@@ -90,9 +90,9 @@ func (p *Program) WithLastingBody(e TimedEvent) *Program {
 }
 
 // WithStoppedTimer returns a program whose only invariant is violated if a pause stops a timer. It is nil
-// unless p has pauses and [Program.OnlyInvariantsRead] the timer.
+// unless p has pauses.
 func (p *Program) WithStoppedTimer(t Timer) *Program {
-	if !p.rewritten.pauses || p.rewritten.legacy || !p.OnlyInvariantsRead(t) {
+	if !p.rewritten.pauses || p.rewritten.legacy {
 		return nil
 	}
 	w := p.probing(t.Armed)
@@ -101,9 +101,10 @@ func (p *Program) WithStoppedTimer(t Timer) *Program {
 	return w.finish()
 }
 
-// OnlyInvariantsRead reports whether a timer runs at a node although no message or state depends on it, and
+// OnlyInvariantsRead returns a test of whether a timer runs at a node although no message or state depends on it, and
 // its expiry leads to a violation. A timer that invariants read under a negation models what the node believes.
-func (p *Program) OnlyInvariantsRead(t Timer) bool {
+// It analyzes the whole program, so call it once for all timers.
+func (p *Program) OnlyInvariantsRead() func(Timer) bool {
 	source := p.WithoutFaults()
 	var effects []RelID
 	for i := range source.Rules {
@@ -112,5 +113,6 @@ func (p *Program) OnlyInvariantsRead(t Timer) bool {
 		}
 	}
 	accuses := source.Cone([]RelID{source.Never, source.Pre}, func(_ *Rule, l *Literal) bool { return l.Kind == Positive })
-	return !p.Relations[t.Timeout].Ghost && accuses[t.Timeout] && !source.Cone(effects, nil)[t.Timeout]
+	hasEffect := source.Cone(effects, nil)
+	return func(t Timer) bool { return !p.Relations[t.Timeout].Ghost && accuses[t.Timeout] && !hasEffect[t.Timeout] }
 }

@@ -210,8 +210,8 @@ func (c *passChecks) renewedWaits() (n int) {
 
 func (c *passChecks) resetTimers() int {
 	p := c.program
-	stoppable := func(t datalog.Timer) bool { return c.runs.Spec.Pauses > 0 && p.OnlyInvariantsRead(t) }
-	return uncountedIf(c.restartableTimers() != nil || c.interruptibleTimers() != nil || slices.ContainsFunc(p.Timers(), stoppable))
+	stoppable := c.runs.Spec.Pauses > 0 && slices.ContainsFunc(p.Timers(), p.OnlyInvariantsRead())
+	return uncountedIf(c.restartableTimers() != nil || c.interruptibleTimers() != nil || stoppable)
 }
 
 // restartableTimers lists the timers that a changing variable can restart, and that are not known to expire.
