@@ -36,6 +36,11 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 			effects = append(effects, id)
 		}
 	}
+	for i := range d.Rules {
+		if r := &d.Rules[i]; d.IsMayRule(r) && !d.GhostRule(r) { // its guard decides what a node can do
+			effects = append(effects, r.Head.Relation)
+		}
+	}
 	for _, l := range d.Linearizables { // a client's state is part of the protocol, and the monitor keeps the history
 		effects = append(effects, l.Call, l.Done)
 	}
