@@ -97,7 +97,11 @@ func AfterSweep(ctx context.Context, source *dedalus.Program, o verify.Options) 
 	if err != nil {
 		return nil, err
 	}
-	return vacuityOfVerdict(source, v), nil
+	list := vacuityOfVerdict(source, v)
+	for i := range list { // other cells of a grid can exercise the invariant, and even violate it
+		list[i].Message += " under " + o.Spec.String()
+	}
+	return list, nil
 }
 
 func doubts(source *dedalus.Program, static dedalus.Diagnostics, evaluated []verify.Warning) verify.Doubts {
