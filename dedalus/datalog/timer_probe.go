@@ -114,5 +114,7 @@ func (p *Program) OnlyInvariantsRead() func(Timer) bool {
 	}
 	accuses := source.Cone([]RelID{source.Never, source.Pre}, func(_ *Rule, l *Literal) bool { return l.Kind == Positive })
 	hasEffect := source.Cone(effects, nil)
-	return func(t Timer) bool { return !p.Relations[t.Timeout].Ghost && accuses[t.Timeout] && !hasEffect[t.Timeout] }
+	return func(t Timer) bool {
+		return !p.Relations[t.Timeout].Ghost && accuses[t.Timeout] && !hasEffect[t.Timeout]
+	}
 }

@@ -4,9 +4,9 @@ import (
 	"encoding/binary"
 	"net/netip"
 
+	"molly/internal/code/live/wasm"
 	"molly/internal/code/simulator/errno"
 	"molly/internal/code/simulator/network"
-	"molly/internal/code/live/wasm"
 )
 
 // An inetSocket is a TCP or UDP socket. Of IPv6, the network has only the loopback address.

@@ -12,10 +12,10 @@ import (
 	"slices"
 	"time"
 
+	"molly/internal/code/live/wasm"
 	"molly/internal/code/simulator/disk"
 	"molly/internal/code/simulator/errno"
 	"molly/internal/code/simulator/network"
-	"molly/internal/code/live/wasm"
 )
 
 // Host has the state that the processes on one disk share.

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"molly/internal/code/live"
+	"molly/internal/code/live/wasm"
 	"molly/internal/code/simulator/disk"
 	"molly/internal/code/simulator/errno"
-	"molly/internal/code/live/wasm"
 )
 
 // WebAssembly has no page tables, so a mapping is a copy of its file. Every change of the file is

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"molly/internal/code/live"
+	"molly/internal/code/live/wasm"
 	"molly/internal/code/simulator/disk"
 	"molly/internal/code/simulator/errno"
 	"molly/internal/code/simulator/network"
-	"molly/internal/code/live/wasm"
 )
 
 // The system call numbers that the tests use.

@@ -1,8 +1,8 @@
 package network
 
 import (
-	"molly/internal/code/simulator/errno"
 	"molly/internal/code/live/wasm"
+	"molly/internal/code/simulator/errno"
 )
 
 var linuxErrors = map[int64]errno.Errno{
