@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"molly/internal/dev/bundled"
-	"molly/internal/dev/volume"
 )
 
 var wholeTable = flag.Bool("tolerance", false, "check the tolerance table for all protocols")
@@ -29,10 +28,8 @@ func TestToleranceTable(t *testing.T) {
 	}
 	args := []string{"tolerance", "--format", "markdown"}
 	if !*wholeTable {
-		quick := []string{
-			"delivery/simple", "delivery/retry", "delivery/classic", "delivery/counter", "replication/append", "replication/wal",
-		}
-		args = append(append(args, "--timeout-each", "0"), volume.Sample(3, quick)...)
+		args = append(args, "--timeout-each", "0", "delivery/simple", "delivery/retry", "delivery/classic",
+			"delivery/counter", "replication/append", "replication/wal")
 	} else {
 		args = append(append(args, "--timeout-each", "90s"), names...)
 	}
