@@ -19,7 +19,7 @@ type racing struct {
 // updates is a helper with the key that a message updates, followed by the message.
 type updates struct {
 	helper, message RelID
-	commute         bool // see [racing.commutes]
+	effect          effect
 }
 
 // WithRacingUpdates returns a program whose only invariant is violated if two messages that are not
@@ -42,7 +42,7 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 	recorded := len(x.w.Rules)
 	for i, first := range x.updates {
 		for _, second := range x.updates[i:] {
-			if !(first.commute && second.commute) && !p.sameQueue(first.message, second.message) {
+			if !first.effect.commutesWith(second.effect) && !p.sameQueue(first.message, second.message) {
 				x.detect(first, second)
 			}
 		}
@@ -220,16 +220,16 @@ func (x *racing) record(u unfolding) {
 			for column := range message.Atom.Args {
 				columns = append(columns, update.nameColumn(i, column))
 			}
-			commutes := x.commutes(u, j) && !x.hasOtherEffect(message.Atom.Relation)
-			update.Head = headOf(x.updatesBy(message.Atom.Relation, commutes), columns, r.Head.Pos)
+			helper := x.updatesBy(message.Atom.Relation, x.effectOf(u, j, message.Atom.Relation))
+			update.Head = headOf(helper, columns, r.Head.Pos)
 			x.w.Rules = append(x.w.Rules, update)
 		}
 	}
 }
 
-func (x *racing) updatesBy(message RelID, commute bool) RelID {
+func (x *racing) updatesBy(message RelID, e effect) RelID {
 	for _, u := range x.updates {
-		if u.message == message && u.commute == commute {
+		if u.message == message && u.effect == e {
 			return u.helper
 		}
 	}
@@ -238,7 +238,7 @@ func (x *racing) updatesBy(message RelID, commute bool) RelID {
 		types = append(types, x.w.Relations[x.keyed].Types[column])
 	}
 	id := x.w.helper(message, "updates", slices.Concat(types, x.w.Relations[message].Types)...)
-	x.updates = append(x.updates, updates{id, message, commute})
+	x.updates = append(x.updates, updates{id, message, e})
 	return id
 }
 

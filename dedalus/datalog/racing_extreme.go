@@ -2,9 +2,9 @@ package datalog
 
 import "slices"
 
-// commutes reports whether an update of a max or min column uses the old value, which the given premise
+// improves reports whether an update of a max or min column uses the old value, which the given premise
 // reads, only to test that the new value is better. Such updates have the same result in every order.
-func (x *racing) commutes(u unfolding, read int) bool {
+func (x *racing) improves(u unfolding, read int) bool {
 	keyed := x.w.Relations[x.keyed]
 	if keyed.Extreme == NoAggregate || u.Body[read].Kind != Positive {
 		return false
@@ -17,7 +17,7 @@ func (x *racing) commutes(u unfolding, read int) bool {
 	return true
 }
 
-// onlyImproves checks one column for [racing.commutes].
+// onlyImproves checks one column for [racing.improves].
 func (u unfolding) onlyImproves(read, column int, extreme Aggregate) bool {
 	old := u.equalTerms(u.Body[read].Atom.Args[column])
 	written := u.equalTerms(u.Head.Args[column].Term)
@@ -84,16 +84,4 @@ func (r *Rule) equalTerms(t Term) map[string]bool {
 		}
 	}
 	return equal
-}
-
-// hasOtherEffect reports whether a message and the keyed relation together decide another write or
-// message, such as a vote. That effect can depend on the order even if the value does not.
-func (x *racing) hasOtherEffect(message RelID) bool {
-	p := x.source
-	other := func(r *Rule) bool { return p.SourceName(r.Head.Relation) != p.Relations[x.keyed].Name }
-	sameRound := func(r *Rule, _ *Literal) bool { return r.Timing == Deductive && other(r) }
-	handles, reads := p.affected([]RelID{message}, nil, sameRound), p.affected([]RelID{x.keyed}, nil, sameRound)
-	return slices.ContainsFunc(p.Rules, func(r Rule) bool {
-		return r.Timing != Deductive && other(&r) && r.reads(handles) && r.reads(reads)
-	})
 }

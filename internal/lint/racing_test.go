@@ -12,17 +12,44 @@ never(S) :- n(S, _, K), K > 9;
 	checkCode(t, "racing-updates", frame, map[string]string{
 		add + count: `add("s", "a") and add("s", "b") both read and update n("s", 0, _) at time 2 without faults`,
 		add + `fresh(S, K) :- add(S, _), n(S, 0, K); n(S, 0, K + 1)@next :- fresh(S, K);`:                    "`queue add;`",
-		add + `n(S, 2, 1)@next :- add(S, _), notin n(S, 2, _);`:                                              `n("s", 2, _)`,
+		add + `n(S, 2, K)@next :- add(S, _), notin n(S, 2, _), n(S, 1, K);`:                                  `n("s", 2, _)`,
 		`add("s", C)@async :- go(C), C == "a"; add("s", C)@async :- late(C); may late("b")@1..2;` + count:    `under {late("b")@1}`,
 		`add("s", "a")@async, sub("s")@async :- go("a"); n(S, 0, K - 1)@next :- sub(S), n(S, 0, K);` + count: "`queue add, sub;`",
 
 		add + count + `queue add;`: "",
 		`add("s", C)@async :- go(C), C == "a"; add("s", "b")@async :- now("b", 2);` + count:             "",
+		add + `n(S, 2, 1)@next :- add(S, _), notin n(S, 2, _);`:                                         "",
 		add + `n(S, 0, 1)@next :- add(S, _);`:                                                           "",
 		add + `n(S, 0, K + 1)@next :- add(S, _), n(S, 1, K);`:                                           "",
 		add + `one(S, choose<C>) :- add(S, C); n(S, 0, K + 1)@next :- one(S, _), n(S, 0, K);`:           "",
 		add + `n(S, 0, K + J)@next :- n(S, 0, K), J == count<C : add(S, C)>;`:                           "",
 		`add("s", 0)@async, add("s", 1)@async :- go(_C); n(S, I, K + 1)@next :- add(S, I), n(S, I, K);`: "",
+	})
+}
+
+func TestRacesOfConstants(t *testing.T) {
+	const frame = `// molly: eot=4 eff=0 crashes=0 nodes=a,b,s
+persistent door(S, V) key(S) default "shut";
+go("a")@1; go("b")@1; knock("s", C)@async :- go(C); o("s")@async :- go("a");
+never(S) :- door(S, "broken"), o(S);
+`
+	const (
+		open = `door(S, "open")@next :- knock(S, _), door(S, "shut");`
+		race = "both read and update"
+	)
+	checkCode(t, "racing-updates", frame, map[string]string{
+		open: "",
+		open + `door(S, "open")@next :- o(S), door(S, "shut");`:                                          "",
+		open + `persistent came; came(S, C) :- knock(S, C); in(C)@async :- came(S, C), door(S, "open");`: "",
+
+		`door(S, C)@next :- knock(S, C), door(S, "shut");`:                                   race,
+		open + `door(S, "shut")@next :- knock(S, _), door(S, "open");`:                       race,
+		open + `delete door(S, _)@next :- knock(S, _), door(S, "open");`:                     race,
+		open + `door(S, "locked")@next :- o(S), door(S, "shut");`:                            race,
+		open + `in(C)@async :- knock(S, C), door(S, "shut");`:                                race,
+		open + `last(S, max<C>) :- knock(S, C); in(C)@async :- last(S, C), door(S, "shut");`: race,
+		open + `persistent first; first(S, C) :- knock(S, C), door(S, "shut");`:              race,
+		open + `persistent by(S, C) key(S); by(S, C)@next :- knock(S, C), door(S, "shut");`:  race,
 	})
 }
 
