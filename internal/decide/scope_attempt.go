@@ -82,7 +82,7 @@ func (s *scopeProver) prove(ctx context.Context, instance roles.Instance) (scope
 	traced, end := worktrace.Begin(ctx, name)
 	defer end()
 	attempt := s.attempt
-	*attempt = portfolio.Attempt{}
+	*attempt = portfolio.Attempt{NeedsPass: true}
 	hasLarger := instance.Resized != nil || s.limits.canRise()
 	needless := func() bool { return (attempt.Unexercised && hasLarger) || s.outdated() }
 	var work meter.Work

@@ -77,6 +77,9 @@ func (r *Result) review(ctx context.Context, p *datalog.Program, work meter.Work
 // claims lists the statements of a result that need a validation.
 func (r *Result) claims(p *datalog.Program) (claims []validate.Statement) {
 	o, recovery := r.Options, validate.OnlySafety
+	if o.attempt().NeedsPass && r.Verdict == Proved && r.Grounds().Grade() != verify.GradePass {
+		return nil
+	}
 	if r.Verdict == Proved {
 		o.capsUntilEFF, recovery = r.Invariant.CapsUntilEFF, r.Recovery
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"reflect"
@@ -61,6 +62,25 @@ func TestEachKindOfProofIsValidated(t *testing.T) {
 	bounded, err := For(p.Datalog(), o.runOptions(4, 3))(t.Context())
 	if err != nil || bounded.Holds || !strings.Contains(bounded.Reason, "withdrawn") {
 		t.Errorf("under bounds: got %+v, %v", bounded, err)
+	}
+}
+
+func TestOnlyADiscardedProofIsNotValidated(t *testing.T) {
+	const source = `// molly: nodes=a,b
+		m("b")@async :- member("a", "a"); got(N)@next :- m(N); never(N) :- got(N), N != "b";
+		sometimes("got") :- got("%s");`
+	withValidation(t)
+	for _, test := range []struct {
+		node                 string
+		needsPass, validated bool
+	}{{"b", true, true}, {"a", false, true}, {"a", true, false}} {
+		p := parse(t, fmt.Sprintf(source, test.node))
+		o := optionsOfDirective(t, p)
+		o.Attempt = &portfolio.Attempt{NeedsPass: test.needsPass}
+		r, err := Prove(t.Context(), p.Datalog(), o)
+		if err != nil || r.Verdict != Proved || (r.Validation != Validation{}) != test.validated {
+			t.Errorf("%+v: got %s after %+v, %v", test, r.Verdict, r.Validation, err)
+		}
 	}
 }
 

@@ -31,6 +31,8 @@ const (
 // Attempt is the state of one call of prove.Prove, which updates it during its turns.
 type Attempt struct {
 	Provers Selection // set by the caller
+	// NeedsPass is set by a caller that discards a proof which is no pass. Such a proof is not validated.
+	NeedsPass bool
 
 	Prospect Prospect // the best among the provers that still run
 	InTrial  bool     // one of them has not had its trial
