@@ -158,7 +158,7 @@ func (a *Attempt) Document() wire.Prove {
 	out := wire.NewProve(a.Question.Datalog(), p.Result, p.Minimized, p.ShowInvariant)
 	out.Warnings, out.Elapsed = wire.Diagnostics(a.Warnings), wire.Seconds(p.Elapsed)
 	program, subject := a.Question.Datalog(), a.Question.Subject()
-	if p.Verdict == prove.Proved && p.Doubts.Mistake() == nil {
+	if p.Verdict == prove.Proved && len(p.Doubts) == 0 {
 		out.Claim = verification.Claim(subject, claim.OfProof(program, p.Result, claim.Part{}))
 	} else if out.Proved != nil {
 		out.SafetyClaim = verification.Claim(subject, decide.PartsProved(program, p.Result)[0].Claim)

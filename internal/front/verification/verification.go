@@ -138,7 +138,9 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 		out.Chosen = nil
 		return out
 	}
-	out.Claim = Claim(subject, r.claim())
+	if len(r.Doubts) == 0 {
+		out.Claim = Claim(subject, r.claim())
+	}
 	if safety := r.Choice.AsWritten(decide.Safety); safety != nil {
 		out.Proved, out.SafetyClaim = safety.Properties, Claim(subject, safety.Claim)
 	}
