@@ -77,6 +77,10 @@ func TestBounds(t *testing.T) {
 					// the signal does so at an earlier time too.
 					e = boundedEnd(t, program, command, limit/2, signal)
 				}
+				if h.backstop && !*everyBound && e.usedBackstop() {
+					// A fast machine has already reached the phase that relies on the backstop.
+					e = boundedEnd(t, program, command, limit/2, signal)
+				}
 				how := "--timeout"
 				if signal {
 					how = "SIGINT"
@@ -109,6 +113,10 @@ func (e end) String() string {
 	return fmt.Sprintf("%.2f s, %.2f s by the clock | code %d", e.after.Seconds(), e.wall.Seconds(), e.code)
 }
 
+func (e end) usedBackstop() bool {
+	return strings.Contains(e.stderr, "did not stop") && e.after > starved
+}
+
 // problem describes an unacceptable exit, or returns "". full is set for the run with -bounds. The
 // short deadline of the other run falls before the phases that rely on the backstop.
 func (e end) problem(h hard, signal, full bool) string {
@@ -116,7 +124,6 @@ func (e end) problem(h hard, signal, full bool) string {
 	if mayUseBackstop {
 		limit = allowedWithBackstop
 	}
-	usedBackstop := strings.Contains(e.stderr, "did not stop") && e.after > starved
 	want := []int{exitInconclusive, exitCounterexample, exitOK}
 	if signal {
 		want = []int{exitInterrupted}
@@ -126,7 +133,7 @@ func (e end) problem(h hard, signal, full bool) string {
 		return "it is not hard"
 	case e.early:
 		return "" // a fast machine
-	case usedBackstop && !mayUseBackstop:
+	case e.usedBackstop() && !mayUseBackstop:
 		return "the backstop ended it"
 	case e.code < 0 && e.used < starved:
 		return "" // the signal handler was not installed yet
