@@ -88,7 +88,11 @@ func TestBuild(t *testing.T) {
 			t.Fatal(err)
 		}
 		c := exec.CommandContext(t.Context(), file, "step", "--nodes=3", "-v")
-		c.Stdin = strings.NewReader(tooFew)
+		script := tooFew
+		if violated {
+			script += "\nexpect violation\n"
+		}
+		c.Stdin = strings.NewReader(script)
 		out, err := c.CombinedOutput()
 		if err != nil {
 			t.Fatalf("%v: %s", err, out)
