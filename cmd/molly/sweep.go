@@ -202,7 +202,11 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 			return err
 		}
 	}
-	return cmp.Or(ended(sweepCode(result)), e.passed(subject.Doubts))
+	outcome := cmp.Or(ended(sweepCode(result)), e.passed(subject.Doubts))
+	if outcome == nil && hasVacuousGrid(result) {
+		return cli.Exit(exitInconclusive, "inconclusive: "+vacuousGrid+"; raise --max-eot or --crashes, or check the preconditions")
+	}
+	return outcome
 }
 
 func (e *session) sweepJSON(o sweep.Options, r *sweep.Result, doubts verify.Doubts) wire.Sweep {
@@ -210,6 +214,9 @@ func (e *session) sweepJSON(o sweep.Options, r *sweep.Result, doubts verify.Doub
 	j.Define, j.Unchecked = e.Program.Define, doubts.Describe()
 	if j.Unchecked == "" && e.Datalog().OnlyClaims() {
 		j.Unchecked = verify.NoInvariant
+	}
+	if j.Unchecked == "" && hasVacuousGrid(r) {
+		j.Unchecked = vacuousGrid
 	}
 	if e.Outcomes == verify.FailureFree {
 		j.Outcomes = "failure-free"

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"slices"
 
 	"molly/internal/decide/doubt"
 	"molly/internal/output/text"
@@ -29,6 +30,19 @@ func (e *session) addVacuity(ctx context.Context, subject *text.Subject, r *swee
 		subject.Doubts, err = doubt.AfterSweep(ctx, e.Source().Program, o)
 	}
 	return err
+}
+
+// vacuousGrid is why a grid for which [hasVacuousGrid] holds is no pass.
+const vacuousGrid = "every cell is vacuous"
+
+// hasVacuousGrid reports whether some variant has a grid in which no cell exercises an invariant.
+func hasVacuousGrid(r *sweep.Result) bool {
+	isExercised := func(row sweep.Row) bool {
+		return slices.ContainsFunc(slices.Concat(row.Cells...), func(c sweep.Cell) bool { return !c.Vacuous })
+	}
+	return slices.ContainsFunc(r.Variants, func(v sweep.Swept) bool {
+		return len(v.Rows) > 0 && !slices.ContainsFunc(v.Rows, isExercised)
+	})
 }
 
 func (e *session) problem() verify.Options {

@@ -6,6 +6,7 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
+	"molly/internal/decide"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -14,6 +15,14 @@ import (
 type vacuous struct {
 	datalog.Property                  // zero for the default invariant
 	cause            datalog.Position // the premise that is to blame, if that is known
+}
+
+// Vacuity returns the doubts about the vacuous invariants of an answer without a violation.
+func Vacuity(source *dedalus.Program, answer *decide.Answer) verify.Doubts {
+	if proof := answer.WholeProof(); proof != nil {
+		return vacuityOfProof(source, proof)
+	}
+	return vacuityOfVerdict(source, answer.Verdict)
 }
 
 func vacuityOfVerdict(source *dedalus.Program, v *verify.Verdict) verify.Doubts {

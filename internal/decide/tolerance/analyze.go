@@ -105,8 +105,7 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o}
 	a.outcomes = search.Outcomes
 	a.large, a.needsProof = large, o.open != nil
-	doubts := verify.DoubtsIn(source, source.Warnings()) // they apply even if the own model breaks
-	a.Inconclusive, a.HasMistake = doubts.Describe(), doubts != nil
+	a.Inconclusive = verify.DoubtsIn(source, source.Warnings()).Describe() // they apply even if the own model breaks
 	a.samplingUnit = decide.SamplingEffort * max(o.Effort, 1)
 	a.source, a.search = source, search
 	a.list = assumptions(a.Spec, a.Nodes)
@@ -349,7 +348,7 @@ func (a *analysis) checkEvidence(ctx context.Context) error {
 	doubt.Check(ctx, a.source, runs, a.known, v)
 	a.EndsEarly, a.Warnings = v.Kind == verify.Counterexample, v.Warnings
 	if v.Kind == verify.Certified {
-		a.Inconclusive, a.HasMistake = v.Grounds().Describe(), v.Doubts.Mistake() != nil
+		a.Inconclusive = v.Grounds().Describe()
 	}
 	return nil
 }

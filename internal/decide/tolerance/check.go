@@ -5,10 +5,12 @@ import (
 	"context"
 	"errors"
 
+	"molly/dedalus"
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/decide/doubt"
 	"molly/internal/proof/trusted/extent"
 	"molly/verify"
 	"molly/verify/prove"
@@ -25,13 +27,14 @@ const lateInput = "pre and post cannot wait for a late input; declare the waitin
 // check decides one class of invariants in a row, as verify does without bounds.
 type check struct {
 	decide.Problem
-	how decide.Options
+	how    decide.Options
+	source *dedalus.Program // for its lint:ignore comments
 }
 
 // newCheck prepares the check of the named invariants, or without names of all.
 func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check, error) {
 	p, err := row.program.Select(names...)
-	c := &check{Problem: row.Problem(a.search)}
+	c := &check{Problem: row.Problem(a.search), source: a.source}
 	c.Program = p
 	c.how = decide.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec}
 	if smaller != nil && smaller.Verdict == Certified {
@@ -102,6 +105,9 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: lateInput}
 	default:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}
+	}
+	if o.Vacuous != nil {
+		o.doubts = doubt.Vacuity(c.source, answer)
 	}
 	return o
 }

@@ -58,27 +58,19 @@ func (r *Result) Describe(row *Row) string {
 	if o == nil {
 		return string(row.Verdict) + ": " + row.Reason
 	}
-	if r.HasMistake && row.Verdict.Holds() {
-		return "inconclusive: no violation in the spec as written"
-	}
 	var text string
-	switch row.Verdict {
+	switch r.Stated(row, row.Verdict) {
 	case Proved, Certified:
 		text = r.describePass(row)
+	case Inconclusive:
+		text = "inconclusive: no violation was found"
 	case Breaks:
 		text = "breaks " + row.class(o) + r.describeCause(row)
 	default:
 		text = o.label() + ": " + o.Reason
 	}
-	if r.HasMistake {
-		return text
-	}
-	for _, other := range row.Outcomes() {
-		if other.ProvedWith != "" {
-			text += fmt.Sprintf("; %s is proved with %s", row.class(other), other.ProvedWith)
-		} else if other.label() != o.label() {
-			text += fmt.Sprintf("; %s is %s", row.class(other), other.label())
-		}
+	if !r.InDoubt(row) {
+		text += row.describeOtherClass()
 	}
 	if row.ifRestarted() && !strings.Contains(text, claim.IfRestarted) {
 		text += ", " + claim.IfRestarted
@@ -88,6 +80,18 @@ func (r *Result) Describe(row *Row) string {
 	}
 	if row.Idle != "" {
 		text += "; but " + row.Idle
+	}
+	return text
+}
+
+// describeOtherClass returns the results that the verdict of a row omits.
+func (r *Row) describeOtherClass() (text string) {
+	for _, o := range r.Outcomes() {
+		if o.ProvedWith != "" {
+			text += fmt.Sprintf("; %s is proved with %s", r.class(o), o.ProvedWith)
+		} else if o.label() != r.Decisive().label() {
+			text += fmt.Sprintf("; %s is %s", r.class(o), o.label())
+		}
 	}
 	return text
 }
@@ -252,8 +256,8 @@ func (r *Result) Word(row *Row) string {
 		return sampledLabel + "*"
 	case row.sampled():
 		return sampledLabel
-	case row.Verdict.Holds() && (r.Inconclusive != "" || row.Idle != ""):
-		return "inconclusive"
+	case r.Stated(row, row.Verdict) == Inconclusive:
+		return string(Inconclusive)
 	case row.Verdict.Holds() && r.allVacuous(row):
 		return "vacuous"
 	case row.Verdict.Holds() && row.ifRestarted():

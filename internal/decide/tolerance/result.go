@@ -29,7 +29,7 @@ const (
 	Breaks        Verdict = "breaks"
 	NotApplicable Verdict = "not applicable"
 	Undecided     Verdict = "undecided"
-	// Inconclusive replaces a pass in the report of a table that has a mistake; see [Result].
+	// Inconclusive replaces a pass in the report of a row that is [Result.InDoubt].
 	Inconclusive Verdict = "inconclusive"
 )
 
@@ -55,10 +55,8 @@ type Result struct {
 	Rows []Row
 	// Inconclusive is why verify does not count the own model as a pass although it holds, or "".
 	Inconclusive string
-	// HasMistake means that this reason is a warning, so that no row shows a pass of the intended spec.
-	HasMistake bool
-	needsProof bool             // the user has not given both bounds
-	Warnings   []verify.Warning // from the search under the own model
+	needsProof   bool             // the user has not given both bounds
+	Warnings     []verify.Warning // from the search under the own model
 	// EndsEarly means that the own model holds, but its EOT leaves too little time to recover.
 	EndsEarly bool
 
@@ -138,6 +136,7 @@ type Outcome struct {
 	Lasts     int
 	Permanent bool
 
+	doubts  verify.Doubts   // the vacuous invariants that no comment accepts
 	lemmas  *extent.Extent  // of a proof by lemmas, or nil
 	scope   *decide.Theorem // see ProvedWith
 	wider   *Row            // the row whose proof it has inherited, or nil
@@ -169,6 +168,21 @@ func (r *Row) Vacuous() (names []string) {
 		names = append(names, o.Vacuous...)
 	}
 	return names
+}
+
+// InDoubt reports whether a row may not have checked the intended problem. Its report then states no pass
+// and no claim.
+func (r *Result) InDoubt(row *Row) bool {
+	isVacuous := slices.ContainsFunc(row.Outcomes(), func(o *Outcome) bool { return o.doubts != nil })
+	return r.Inconclusive != "" || row.Idle != "" || isVacuous
+}
+
+// Stated returns the verdict of a row, or of one of its outcomes, that a report shows.
+func (r *Result) Stated(row *Row, v Verdict) Verdict {
+	if v.Holds() && r.InDoubt(row) {
+		return Inconclusive
+	}
+	return v
 }
 
 // Unproved reports whether a row is only certified, although the user has asked for all bounds.

@@ -150,6 +150,7 @@ func TestRows(t *testing.T) {
 		}},
 		{"a proof refutes a row that the search certifies", `// molly: eot=3 eff=2 loss=no nodes=a,b
 			// lint:file-ignore silent-node the bounds are meant to be too short
+			// lint:file-ignore vacuous likewise
 			persistent got;
 			got("b")@async :- now("a", 5);
 			never("silent", N) :- now(N, 9), N == "b", notin got(N);`, map[string]string{
@@ -161,6 +162,7 @@ func TestRows(t *testing.T) {
 			"combined":    "proved for all run lengths",
 		}},
 		{"one delay is two faults of an asynchronous network", `// molly: eot=4 eff=2 loss=no faults=1 nodes=a,b
+			// lint:file-ignore vacuous the messages arrive after the bounds
 			persistent got;
 			one("b")@async :- now("a", 3);
 			got("b")@async :- now("a", 4);
@@ -353,7 +355,7 @@ func TestRowsAreLimitedByWork(t *testing.T) {
 func TestRowWithoutAProofIsLengthened(t *testing.T) {
 	p, o := load(t, "// molly: eot=4 eff=4 nodes=a,b\n"+retry+unbounded)
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
-	c := check{row.Problem(o), decide.Options{Effort: 1, Least: &row.Spec}}
+	c := check{Problem: row.Problem(o), how: decide.Options{Effort: 1, Least: &row.Spec}}
 	found, err := c.decide(t.Context())
 	if err != nil || found.Verdict != Certified || found.Spec.EOT <= o.Spec.EOT {
 		t.Errorf("decide = %+v, %v; want a certified row with EOT > %d", found, err, o.Spec.EOT)
@@ -363,7 +365,7 @@ func TestRowWithoutAProofIsLengthened(t *testing.T) {
 func TestWorkLimitLeavesACertifiedRow(t *testing.T) {
 	p, o := load(t, "agreement/raft")
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
-	c := check{row.Problem(o), decide.Options{Effort: 1, Least: &row.Spec}}
+	c := check{Problem: row.Problem(o), how: decide.Options{Effort: 1, Least: &row.Spec}}
 	found, err := c.decide(t.Context())
 	if err != nil || found.Verdict != Certified || !strings.Contains(found.Reason, "effort") || found.Spec.EOT < o.Spec.EOT {
 		t.Errorf("got %+v, %v", found, err)
@@ -378,7 +380,7 @@ func TestBreakSurvivesItsMinimization(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
-	c := check{row.Problem(o), decide.Options{Progress: func(step string) {
+	c := check{Problem: row.Problem(o), how: decide.Options{Progress: func(step string) {
 		if strings.Contains(step, "minimizing") {
 			cancel()
 		}

@@ -49,7 +49,7 @@ func ToleranceTable(file string, t text.Tolerated) wire.ToleranceTable {
 	for i := range t.Table.Rows {
 		row := &t.Table.Rows[i]
 		add := func(out *wire.ToleranceOutcome, o *tolerance.Outcome) {
-			if c := t.Table.Claim(row, o); c != nil && !t.Table.HasMistake {
+			if c := t.Table.Claim(row, o); c != nil && !t.Table.InDoubt(row) {
 				out.Claim = withCommand(c, t.ClaimCommand(row, o))
 			}
 		}

@@ -81,7 +81,7 @@ func NewToleranceTable(file string, r *tolerance.Result, command func(*tolerance
 	for i := range r.Rows {
 		row := &r.Rows[i]
 		out := ToleranceRow{
-			Name: row.Name, Assumption: row.Assumption, Verdict: statedVerdict(r, row.Verdict), Reason: row.Reason,
+			Name: row.Name, Assumption: row.Assumption, Verdict: r.Stated(row, row.Verdict), Reason: row.Reason,
 			Spec: NewSpec(row.Spec, row.Nodes), SameAs: row.SameAs, Combines: row.Combines, Idle: row.Idle,
 			Safety: newToleranceOutcome(r, row, row.Safety), Progress: newToleranceOutcome(r, row, row.Progress),
 		}
@@ -104,8 +104,11 @@ func newToleranceOutcome(r *tolerance.Result, row *tolerance.Row, o *tolerance.O
 		return nil
 	}
 	out := &ToleranceOutcome{
-		Verdict: statedVerdict(r, o.Verdict), Vacuous: o.Vacuous, Reason: o.Reason, IfRestarted: o.IfRestarted,
-		Minimal: o.Minimal, Lasts: o.Lasts, Permanent: o.Permanent, Runs: o.Runs, ProvedWith: o.ProvedWith,
+		Verdict: r.Stated(row, o.Verdict), Vacuous: o.Vacuous, Reason: o.Reason, IfRestarted: o.IfRestarted,
+		Minimal: o.Minimal, Lasts: o.Lasts, Permanent: o.Permanent, Runs: o.Runs,
+	}
+	if !r.InDoubt(row) {
+		out.ProvedWith = o.ProvedWith
 	}
 	switch out.Verdict {
 	case tolerance.Proved:
@@ -117,12 +120,4 @@ func newToleranceOutcome(r *tolerance.Result, row *tolerance.Row, o *tolerance.O
 		out.Counterexample = newCounterexample(r.ProgramOf(row), o.Scenario, o.Violated)
 	}
 	return out
-}
-
-// statedVerdict withholds a pass of a spec that may not be the intended one.
-func statedVerdict(r *tolerance.Result, v tolerance.Verdict) tolerance.Verdict {
-	if r.HasMistake && v.Holds() {
-		return tolerance.Inconclusive
-	}
-	return v
 }
