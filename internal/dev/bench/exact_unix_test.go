@@ -16,16 +16,18 @@ func BenchmarkExactSearch(b *testing.B) {
 	t := benchmarkTools(b)
 	problems := []struct {
 		name, file, flags string
+		invariant         string   // the only one to check, or ""
 		guards            []string // pairs of a text and its replacement
 	}{
-		{"raft", "raft.ded", "--eot 9 --eff 9", nil},
-		{"multipaxos", "multipaxos.ded", "--eot 10 --eff 10", nil},
-		{"vr", "vr.ded", "--eot 12 --eff 12 -DTransfer=2", nil},
-		{"raft-guarded", "raft.ded", "--eot 12 --eff 12", []string{
+		// No entry is committed in nine rounds, so the other invariants are vacuous.
+		{"raft", "raft.ded", "--eot 9 --eff 9", "election safety", nil},
+		{"multipaxos", "multipaxos.ded", "--eot 10 --eff 10", "", nil},
+		{"vr", "vr.ded", "--eot 12 --eff 12 -DTransfer=2", "", nil},
+		{"raft-guarded", "raft.ded", "--eot 12 --eff 12", "", []string{
 			"timeout(N), term(N, T),", "timeout(N), term(N, T), T < 2,",
 			"leads(N, T), last(N, I, _), peer", "leads(N, T), last(N, I, _), I < 1, peer",
 		}},
-		{"multipaxos-guarded", "multipaxos.ded", "--eot 16 --eff 16", []string{
+		{"multipaxos-guarded", "multipaxos.ded", "--eot 16 --eff 16", "", []string{
 			"may timeout(N) :- mode(N, M),", "may timeout(N) :- mode(N, M), known(N, B), B < 3,",
 			"takes(L, choose<X>) :-", "takes(L, choose<X>) :- next_slot(L, 1),",
 		}},
@@ -40,8 +42,12 @@ func BenchmarkExactSearch(b *testing.B) {
 		if err := os.WriteFile(file, []byte(strings.NewReplacer(p.guards...).Replace(string(text))), 0o600); err != nil {
 			b.Fatal(err)
 		}
+		args := append([]string{"verify", withinBounds, file}, strings.Fields(p.flags)...)
+		if p.invariant != "" {
+			args = append(args, "--invariant", p.invariant)
+		}
 		seconds := func(molly string) float64 {
-			got := measureAnswer(molly, append([]string{"verify", withinBounds, file}, strings.Fields(p.flags)...)...)
+			got := measureAnswer(molly, args...)
 			if !strings.HasPrefix(got.answer, "certified") {
 				b.Fatalf("%s: %v", p.name, got)
 			}
