@@ -17,15 +17,15 @@ type vacuous struct {
 	cause            datalog.Position // the premise that is to blame, if that is known
 }
 
-// Vacuity returns the doubts about the vacuous invariants of an answer without a violation.
-func Vacuity(source *dedalus.Program, answer *decide.Answer) verify.Doubts {
+// Vacuity returns the doubts about the vacuous invariants of an answer without a violation, except the named ones.
+func Vacuity(source *dedalus.Program, answer *decide.Answer, except []string) verify.Doubts {
 	if proof := answer.WholeProof(); proof != nil {
-		return vacuityOfProof(source, proof)
+		return vacuityOfProof(source, proof, except...)
 	}
-	return vacuityOfVerdict(source, answer.Verdict)
+	return vacuityOfVerdict(source, answer.Verdict, except...)
 }
 
-func vacuityOfVerdict(source *dedalus.Program, v *verify.Verdict) verify.Doubts {
+func vacuityOfVerdict(source *dedalus.Program, v *verify.Verdict, except ...string) verify.Doubts {
 	var list []vacuous
 	for _, q := range v.PropertiesWith(verify.StatusVacuous) {
 		list = append(list, vacuous{q.Property, q.ReasonPos})
@@ -38,10 +38,10 @@ func vacuityOfVerdict(source *dedalus.Program, v *verify.Verdict) verify.Doubts 
 	if v.Vacuous && list == nil {
 		list = []vacuous{{}}
 	}
-	return vacuity(source, list)
+	return vacuity(source, list, except)
 }
 
-func vacuityOfProof(source *dedalus.Program, r *prove.Result) verify.Doubts {
+func vacuityOfProof(source *dedalus.Program, r *prove.Result, except ...string) verify.Doubts {
 	var list []vacuous
 	for _, q := range r.Properties {
 		if q.Kind == datalog.SometimesProperty || !slices.Contains(r.Vacuous(), q.Name) {
@@ -53,17 +53,17 @@ func vacuityOfProof(source *dedalus.Program, r *prove.Result) verify.Doubts {
 		}
 		list = append(list, found)
 	}
-	return vacuity(source, list)
+	return vacuity(source, list, except)
 }
 
 // vacuity returns a doubt for each invariant that no comment accepts. The doubt is at the invariant, because the
 // searches differ in the premise that they blame. A comment is also valid where lint gives its warning.
-func vacuity(source *dedalus.Program, list []vacuous) verify.Doubts {
+func vacuity(source *dedalus.Program, list []vacuous, except []string) verify.Doubts {
 	p := source.Datalog()
 	var warnings dedalus.Diagnostics
 	for _, q := range list {
 		// A rule without a name can derive a selected one too, so the selection keeps it.
-		if names := source.Selected(); len(names) > 0 && !slices.Contains(names, q.Name) {
+		if names := source.Selected(); slices.Contains(except, q.Name) || (len(names) > 0 && !slices.Contains(names, q.Name)) {
 			continue
 		}
 		w := verify.Warning{Code: verify.CodeVacuous, Pos: q.Pos, Text: fmt.Sprintf("the invariant %q is vacuous", q.Name)}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
@@ -29,6 +30,8 @@ type check struct {
 	decide.Problem
 	how    decide.Options
 	source *dedalus.Program // for its lint:ignore comments
+	// others names the invariants of the other class. The selection can keep one without its rules, and so vacuous.
+	others []string
 }
 
 // newCheck prepares the check of the named invariants, or without names of all.
@@ -36,6 +39,9 @@ func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check,
 	p, err := row.program.Select(names...)
 	c := &check{Problem: row.Problem(a.search), source: a.source}
 	c.Program = p
+	c.others = slices.DeleteFunc(slices.Concat(a.Safety, a.Result.Progress), func(name string) bool {
+		return len(names) == 0 || slices.Contains(names, name)
+	})
 	c.how = decide.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec}
 	if smaller != nil && smaller.Verdict == Certified {
 		c.how.NoProof = smaller.Reason // a wider model would fare no better
@@ -106,8 +112,11 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 	default:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}
 	}
-	if o.Vacuous != nil {
-		o.doubts = doubt.Vacuity(c.source, answer)
+	o.Vacuous = slices.DeleteFunc(slices.Clone(o.Vacuous), func(name string) bool { return slices.Contains(c.others, name) })
+	if len(o.Vacuous) == 0 {
+		o.Vacuous = nil
+	} else {
+		o.doubts = doubt.Vacuity(c.source, answer, c.others)
 	}
 	return o
 }
