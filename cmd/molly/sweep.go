@@ -254,7 +254,7 @@ func sweepCode(r *sweep.Result) int {
 	switch {
 	case errors.Is(r.Stopped, context.Canceled):
 		return exitInterrupted
-	case r.Has(sweep.Overflows):
+	case r.Has(sweep.Overflows), hasGridWithError(r):
 		return exitUsage
 	case r.Has(sweep.Broken):
 		return exitCounterexample

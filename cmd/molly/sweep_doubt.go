@@ -37,11 +37,21 @@ const vacuousGrid = "every cell is vacuous"
 
 // hasVacuousGrid reports whether some variant has a grid in which no cell exercises an invariant.
 func hasVacuousGrid(r *sweep.Result) bool {
-	isExercised := func(row sweep.Row) bool {
-		return slices.ContainsFunc(slices.Concat(row.Cells...), func(c sweep.Cell) bool { return !c.Vacuous })
-	}
 	return slices.ContainsFunc(r.Variants, func(v sweep.Swept) bool {
-		return len(v.Rows) > 0 && !slices.ContainsFunc(v.Rows, isExercised)
+		return len(v.Rows) > 0 && !gridHas(v, func(c sweep.Cell) bool { return !c.Vacuous })
+	})
+}
+
+// hasGridWithError reports whether some variant has a grid with a program error, such as an overflow.
+func hasGridWithError(r *sweep.Result) bool {
+	return slices.ContainsFunc(r.Variants, func(v sweep.Swept) bool {
+		return gridHas(v, func(c sweep.Cell) bool { return c.Answer == sweep.Overflow })
+	})
+}
+
+func gridHas(v sweep.Swept, matches func(sweep.Cell) bool) bool {
+	return slices.ContainsFunc(v.Rows, func(row sweep.Row) bool {
+		return slices.ContainsFunc(slices.Concat(row.Cells...), matches)
 	})
 }
 
