@@ -80,7 +80,7 @@ func TestUnfinishedCampaigns(t *testing.T) {
 	unserved := f.start(run + "'molly fuzz pingpong' --id unserved")
 	f.start(run+"'molly fuzz raft --events 999999 --timeout 1ms'").expect(3, "failed, 0 of 2")
 
-	client := f.start(run + "'molly fuzz lock' --id a")
+	client := f.start(run + "'molly fuzz lock' --id a --heartbeat-timeout 5s") // a heartbeat delivers the cancellation
 	f.awaitFile("blocked-1")
 	f.start("molly-cluster cancel a").expect(0)
 	client.expect(3, "canceled")

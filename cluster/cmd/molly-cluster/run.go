@@ -79,7 +79,7 @@ The exit code is that of molly merge, or 3 if the campaign fails or is canceled.
 	f.StringVar(&r.id, "id", "", "start or resume the campaign with this `ID` (default: a new one)")
 	f.StringVar(&r.dir, "shard-dir", "", "keep the shard files in `dir`, which must have none of another campaign")
 	f.StringVar(&r.minimize, "minimize", "", "fuzz: have the workers minimize each violation, into `dir`")
-	f.DurationVar(&r.request.HeartbeatTimeout, "heartbeat-timeout", 30*time.Second,
+	f.DurationVar(&r.request.HeartbeatTimeout, "heartbeat-timeout", campaign.DefaultHeartbeatTimeout,
 		"retry a shard if its worker is silent for this `time`")
 	f.IntVarP(&r.jobs, "jobs", "j", 2, "without a server address, run `N` shards at a time")
 	return c

@@ -26,29 +26,38 @@ const finalAttempt = 3
 var errVersion = errors.New("refused: the worker has a different version of the target " +
 	"(its program, its files or MOLLY_TARGET_VERSION)")
 
+var errTooLong = fmt.Errorf("did not finish within %v hours: divide the campaign into more --shards",
+	shardTimeout.Hours())
+
 // runner implements the activities for one target.
 type runner struct {
 	client   client.Client
 	target   Target
-	accepted sync.Map // a set of campaign IDs
+	timeout  time.Duration // of a job
+	accepted sync.Map      // a set of campaign IDs
 }
 
 // A job runs the program and returns the path of its result in dir.
 type job func(ctx context.Context, r Request, s shard.Shard, dir string) (string, error)
 
+// workerOptions leave it to the SDK to throttle heartbeats, to one per 80% of their timeout. More would
+// deliver a cancellation sooner, but each counts against the rate limit of a hosted namespace.
+func workerOptions(jobs int) worker.Options {
+	return worker.Options{
+		MaxConcurrentActivityExecutionSize: jobs,
+		DeadlockDetectionTimeout:           time.Minute, // shards keep every core busy
+	}
+}
+
 // NewWorker returns a worker that runs up to jobs shards of a target at a time.
 func NewWorker(c client.Client, t Target, jobs int) worker.Worker {
-	w := worker.New(c, t.Queue(), worker.Options{
-		MaxConcurrentActivityExecutionSize: jobs,
-		MaxHeartbeatThrottleInterval:       2 * time.Second, // heartbeats also deliver cancellation
-		DeadlockDetectionTimeout:           time.Minute,     // shards keep every core busy
-	})
+	w := worker.New(c, t.Queue(), workerOptions(jobs))
 	for name, f := range map[string]any{
 		campaignType: campaignWorkflow, batchType: batchWorkflow, chunkType: chunkWorkflow,
 	} {
 		w.RegisterWorkflowWithOptions(f, workflow.RegisterOptions{Name: name})
 	}
-	run := &runner{client: c, target: t}
+	run := &runner{client: c, target: t, timeout: shardTimeout}
 	for name, j := range map[string]job{shardType: run.shard, minimizeType: run.minimize} {
 		w.RegisterActivityWithOptions(func(ctx context.Context, r Request, s shard.Shard) (Result, error) {
 			return run.activity(ctx, j, r, s)
@@ -61,12 +70,20 @@ func (w *runner) activity(ctx context.Context, j job, r Request, s shard.Shard) 
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	go heartbeat(ctx)
-	data, err := w.produce(ctx, j, r, s)
+	limited, release := context.WithTimeoutCause(ctx, w.timeout, errTooLong)
+	defer release()
+	data, err := w.produce(limited, j, r, s)
 	if err == nil {
 		return w.store(ctx, s, data)
 	}
+	// Another attempt would take as long.
+	tooLong := errors.Is(context.Cause(limited), errTooLong)
+	if tooLong {
+		err = errTooLong
+	}
 	host, _ := os.Hostname() // only for the message
-	final := errors.Is(err, errVersion) || (ctx.Err() == nil && activity.GetInfo(ctx).Attempt >= finalAttempt)
+	final := tooLong || errors.Is(err, errVersion) ||
+		(ctx.Err() == nil && activity.GetInfo(ctx).Attempt >= finalAttempt)
 	return Result{}, temporal.NewApplicationErrorWithOptions(fmt.Sprintf("shard %v on %s: %v", &s, host, err),
 		"", temporal.ApplicationErrorOptions{NonRetryable: final})
 }

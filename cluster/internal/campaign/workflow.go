@@ -23,6 +23,15 @@ const (
 )
 
 const (
+	// DefaultHeartbeatTimeout keeps the heartbeats of all running shards below a tenth of the 500 actions
+	// per second that Temporal Cloud allows by default.
+	DefaultHeartbeatTimeout = 30 * time.Second
+	// The worker ends a shard after shardTimeout, because the server would retry it after its own timeout.
+	// That comes storeTimeout later.
+	shardTimeout, storeTimeout = 24 * time.Hour, 10 * time.Minute
+)
+
+const (
 	campaignType = "molly-campaign"
 	batchType    = "molly-batch"
 	chunkType    = "molly-chunk"
@@ -66,7 +75,7 @@ func campaignWorkflow(ctx workflow.Context, r Request) (err error) {
 
 func batchWorkflow(ctx workflow.Context, r Request, first int) (err error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: 24 * time.Hour,
+		StartToCloseTimeout: shardTimeout + storeTimeout,
 		HeartbeatTimeout:    r.HeartbeatTimeout,
 		RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 20, MaximumInterval: 30 * time.Second},
 	})
