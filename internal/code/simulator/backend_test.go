@@ -160,6 +160,13 @@ func TestExitIsAViolationUnlessThePolicyRestarts(t *testing.T) {
 	}
 }
 
+func TestStackOverflowIsInconclusive(t *testing.T) {
+	s := script(t, "never", guest.Sleep(2*time.Second), guest.Recurse)
+	if _, violation := s.run(); violation != "" || !strings.Contains(s.trace.Gap, "call stack") {
+		t.Errorf("violation %q and gap %q", violation, s.trace.Gap)
+	}
+}
+
 func TestFullDiskRefusesWritesUntilTheFaultEnds(t *testing.T) {
 	sleep := guest.Sleep(2 * time.Second)
 	s := script(t, "", open("/data/log"), sleep, writeLine("during"), sleep, writeLine("after"),

@@ -51,6 +51,9 @@ func Spin(n int64) Step {
 	}
 }
 
+// Recurse calls a function that calls itself without end.
+func Recurse(a *assembler) { a.code += recurse }
+
 // Syscall makes a system call of Linux. Its arguments are ints and strings.
 func Syscall(trap int64, arguments ...any) Step {
 	return func(a *assembler) {
@@ -116,6 +119,8 @@ const (
 	// Calls of the imported functions.
 	fdRead, fdWrite, pollOneoff = "\x10\x00", "\x10\x01", "\x10\x02"
 	randomGet, linuxCall        = "\x10\x03", "\x10\x04"
+	// The call of the function that follows _start.
+	recurse = "\x10\x06"
 )
 
 type assembler struct {
@@ -195,10 +200,10 @@ func (a *assembler) module() []byte {
 		section(2, wasi+function("fd_read", 3), wasi+function("fd_write", 3), // imports, with types
 			wasi+function("poll_oneoff", 3), wasi+function("random_get", 2),
 			sized("molly")+function("syscall", 1)),
-		section(3, "\x00"),                // the type of _start
+		section(3, "\x00", "\x00"),        // the types of _start and recurse
 		section(5, "\x00\x01"),            // one page of memory
 		section(6, i32+"\x01"+zero),       // the counter of Spin
 		section(7, function("_start", 5)), // exports
-		section(10, sized("\x00"+a.code+end)),
+		section(10, sized("\x00"+a.code+end), sized("\x00"+recurse+end)),
 		section(11, "\x00"+zero+sized(string(a.data))))
 }

@@ -145,6 +145,8 @@ func (p *Program) instantiate(ctx context.Context, process Process) *instance {
 			in.status = cmp.Or(in.signal, fmt.Sprint("exit status ", exit.ExitCode()))
 		} else if errors.As(err, new(runtime.Error)) { // in Molly's own code, so it is no violation
 			in.err = fmt.Errorf("caused an internal error in the simulator: %w", err)
+		} else if err != nil && err.Error() == "stack overflow" { // wazero does not export this error
+			in.err = errors.New("overflowed the simulator's call stack, which holds far fewer calls than Go's own")
 		} else if err != nil {
 			in.status = err.Error()
 		}
