@@ -30,8 +30,8 @@ var (
 
 // linuxStandard matches the packages of the standard library that depend on the operating system.
 // The others, including the runtime, use their files for WebAssembly.
-var linuxStandard = regexp.MustCompile(`^(syscall|internal/syscall/.*|internal/poll|os|os/(exec|user)|net|time|` +
-	`crypto/x509|crypto/internal/sysrand|mime|archive/tar|log/syslog)$`)
+var linuxStandard = regexp.MustCompile(`^(syscall|internal/syscall/.*|internal/poll|os|os/(exec|user)|net|net/http|` +
+	`time|crypto/x509|crypto/internal/sysrand|mime|archive/tar|log/syslog)$`)
 
 // loadTags reads the tags that the user's flags and GOFLAGS set, and adds linuxTags to the flags.
 func (b *builder) loadTags() error {

@@ -35,9 +35,21 @@ const (
 	linkPreempt     = "\n//go:linkname preemptionPoint runtime.preemptionPoint\nfunc preemptionPoint()\n"
 )
 
-// edits each replace all matches of a pattern in a file of the standard library. They keep the
+const (
+	atomicUpdate = `(Store|Swap|CompareAndSwap|Add|And|Or)`
+	// atomicAPI declares the functions of sync/atomic.
+	atomicAPI = "sync/atomic/doc.go sync/atomic/doc_64.go"
+	// atomicInternals implement those functions, or build types and locks from them.
+	atomicInternals = "sync/atomic/asm.s runtime/atomic_pointer.go sync/atomic/type.go sync/atomic/value.go " +
+		"internal/sync/mutex.go sync/rwmutex.go sync/cond.go sync/pool.go sync/poolqueue.go " +
+		"internal/poll/fd_mutex.go internal/poll/fd_unix.go"
+	// atomicWrapper follows the declaration of a raw function. It lacks the call of that function.
+	atomicWrapper = "$0; func $1$2 { preemptionPoint(); "
+)
+
+// edits each replace all matches of a pattern in some files of the standard library. They keep the
 // line numbers.
-var edits = []struct{ file, pattern, replacement string }{
+var edits = []struct{ files, pattern, replacement string }{
 	{"runtime/extern.go", `const actualGOOS string = `, `const GOOS string = "linux"; const _ = `},
 	{"runtime/extern.go", `const actualGOARCH string = `, `const GOARCH string = "amd64"; const _ = `},
 	{"runtime/runtime.go", `return int\(physPageSize\)`, "return 4096"},
@@ -48,12 +60,17 @@ var edits = []struct{ file, pattern, replacement string }{
 	{"runtime/chan.go", `(?m)^func chan(send|recv)\(.*\{`, preempt},
 	{"runtime/select.go", `(?m)^func selectgo\(.*\{`, preempt},
 	{"internal/sync/mutex.go", `(?m)^func \(m \*Mutex\) (Try)?Lock\(.*\{`, preempt},
-	{"internal/sync/mutex.go", `\z`, linkPreempt},
 	{"sync/rwmutex.go", `(?m)^func \(rw \*RWMutex\) RLock\(.*\{`, preempt},
-	{"sync/rwmutex.go", `\z`, linkPreempt},
-	{"sync/atomic/type.go", `(?m)^func \(x \*\S+\) (Store|Swap|CompareAndSwap|Add)\([^{]*\{`, preempt},
-	{"sync/atomic/type.go", `\z`, linkPreempt},
-	{"sync/atomic/value.go", `(?m)^func \(v \*Value\) (Store|Swap|CompareAndSwap)\(.*\{`, preempt},
+	{"sync/atomic/type.go sync/atomic/value.go", `(?m)^func \(\w \*\S+\) ` + atomicUpdate + `\([^{]*\{`, preempt},
+	{"internal/sync/mutex.go sync/rwmutex.go sync/atomic/type.go", `\z`, linkPreempt},
+
+	// The functions of sync/atomic have no body, so each is renamed and gets a wrapper. The internals call
+	// the raw functions: the runtime must not stall between a write barrier and its store, and more
+	// points within locks would only dilute the stalls, and change the schedules of stored traces.
+	{atomicAPI + " " + atomicInternals, `\b` + atomicUpdate + `(Int32|Int64|Uint32|Uint64|Uintptr|Pointer)\b`, "Raw$0"},
+	{atomicAPI, `(?m)^func Raw(Store\w+)(.*)`, atomicWrapper + "Raw$1(addr, val) }"},
+	{atomicAPI, `(?m)^func Raw(CompareAndSwap\w+)(.*)`, atomicWrapper + "return Raw$1(addr, old, new) }"},
+	{atomicAPI, `(?m)^func Raw((?:Swap|Add|And|Or)\w+)(\(addr \S+ (\w+).*)`, atomicWrapper + "return Raw$1(addr, $3) }"},
 
 	// The runtime's generator also serves maps and select, so any change of the workload would
 	// move every later election timeout, and minimization would lose the failure.
@@ -95,12 +112,15 @@ func (o overlay) editStandardLibrary(goroot string) error {
 		}
 	}
 	for _, e := range edits {
-		file, pattern := filepath.Join(goroot, "src", e.file), regexp.MustCompile(e.pattern)
-		text, err := o.read(file)
-		if err != nil || !pattern.MatchString(text) {
-			return fmt.Errorf("its file %s has changed", e.file)
+		pattern := regexp.MustCompile(e.pattern)
+		for name := range strings.FieldsSeq(e.files) {
+			file := filepath.Join(goroot, "src", name)
+			text, err := o.read(file)
+			if err != nil || !pattern.MatchString(text) {
+				return fmt.Errorf("its file %s has changed", name)
+			}
+			o.texts[file] = pattern.ReplaceAllString(text, e.replacement)
 		}
-		o.texts[file] = pattern.ReplaceAllString(text, e.replacement)
 	}
 	return nil
 }

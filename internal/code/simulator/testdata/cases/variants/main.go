@@ -22,7 +22,7 @@ func main() {
 		"mmap-beyond": mmapBeyond, "sync-file-range": syncFileRange, "two-synchronous-writes": twoWrites,
 		"remove-then-rename": removeThenRename, "recovery": recovery,
 		"unrelated-sync": unrelatedSync, "short-write": shortWrite,
-		"channel-gap": channelGap, "atomic-gap": atomicGap, "rwmutex-gap": rwmutexGap,
+		"channel-gap": channelGap, "atomic-gap": atomicGap, "pointer-gap": pointerGap, "rwmutex-gap": rwmutexGap,
 	}[os.Args[4]](name)
 }
 
@@ -205,6 +205,12 @@ func atomicGap(string) {
 	var state atomic.Value
 	state.Store("")
 	serveGap(func() string { return state.Load().(string) }, func(s string) { state.Store(s) })
+}
+
+func pointerGap(string) {
+	state := unsafe.Pointer(new(string))
+	serveGap(func() string { return *(*string)(atomic.LoadPointer(&state)) },
+		func(s string) { atomic.StorePointer(&state, unsafe.Pointer(&s)) })
 }
 
 func rwmutexGap(string) {
