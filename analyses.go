@@ -46,7 +46,9 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	if v == nil {
 		return nil, err
 	}
-	q.check(ctx, v, o)
+	if q.Choice == nil {
+		q.settle(ctx, v, o)
+	}
 	if len(v.Findings) > 0 {
 		v.Warnings = append(v.Warnings, q.ScenarioWarnings(ctx, v.Findings[0].Scenario)...)
 	}
@@ -55,7 +57,7 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 
 func (q *Question) verdict(ctx context.Context, o Search) (*Verdict, error) {
 	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
-		return q.chosenVerdict(), nil
+		return q.chosenVerdict(ctx), nil
 	}
 	v, err := q.decide(ctx, o)
 	lost := ctx.Err() != nil || decide.TooLarge(err)
@@ -63,7 +65,7 @@ func (q *Question) verdict(ctx context.Context, o Search) (*Verdict, error) {
 		lost = v.Kind == verify.Unknown || v.Simulated != nil
 	}
 	if q.Choice != nil && err != nil && lost { // a limit has ended the search for all counterexamples before the first
-		v = q.chosenVerdict()
+		v = q.chosenVerdict(ctx)
 		v.Complete, v.Salvaged = false, true
 		v.Reason = decide.DescribeLimit(err)
 	}
@@ -327,11 +329,9 @@ func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*pro
 	if how.SearchEOT == 0 {
 		how.SearchEOT, how.SearchEFF = p.Settings().Bounds()
 	}
-	r, err := decide.Prove(ctx, p.Datalog(), how)
-	if err == nil {
-		doubt.CheckProof(ctx, q.Source().Program, r)
-	}
-	return r, err
+	source := q.Source().Program
+	a, err := doubt.Decide(ctx, source, decide.ProofProblem(p.Datalog(), source, how), decide.Options{Proof: &how, OnlyAsWritten: true})
+	return a.Attempt, err
 }
 
 // Coverage deletes each rule, premise and declaration of the protocol in turn and verifies the
@@ -342,11 +342,11 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 		return &coverage.Result{Verdict: v, Complete: err == nil}, err
 	}
 	if q.Choice.IsLarge(ctx) {
-		o.Large = q.chosenVerdict()
+		o.Large = q.chosenVerdict(ctx)
 	}
 	r, err := coverage.Analyze(ctx, q.Program.Program, q.options(), o)
 	if r != nil {
-		q.check(ctx, r.Verdict, Search{})
+		q.settle(ctx, r.Verdict, Search{})
 	}
 	return r, err
 }
@@ -355,8 +355,7 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 // The errors are those of [Question.Verify]. If a limit ends the search, the result is partial.
 func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result, error) {
 	if q.Choice.IsLarge(ctx) {
-		v := q.chosenVerdict()
-		q.check(ctx, v, Search{})
+		v := q.chosenVerdict(ctx)
 		fails := v.Kind == verify.Counterexample
 		return &repair.Result{Verdict: v, TooLarge: fails, Complete: v.Kind == verify.Certified}, nil
 	}
@@ -372,7 +371,7 @@ func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result
 	o.Counterexample = cmp.Or(o.Counterexample, v)
 	r, err := repair.Search(ctx, q.Program.Program, q.options(), o)
 	if r != nil {
-		q.check(ctx, r.Verdict, Search{})
+		q.settle(ctx, r.Verdict, Search{})
 		r.Verdict.Unproved = q.Choice != nil && q.Choice.Verdict.Unproved
 	}
 	return r, err
@@ -383,7 +382,7 @@ func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result
 func (q *Question) failedSearch(ctx context.Context) (v *Verdict, err error) {
 	switch {
 	case q.Choice != nil && q.Choice.Verdict.Kind == verify.Counterexample:
-		v = q.chosenVerdict()
+		v = q.chosenVerdict(ctx)
 	case decide.OnlySampled(q.allRuns()):
 		v, err = decide.Verify(ctx, q.allRuns())
 	}
@@ -436,9 +435,10 @@ func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolera
 	if q.Choice != nil && q.Choice.Settled {
 		o.Spec.CrashUntil = 0 // the table leaves time to react itself, and its proofs cover later crashes
 	}
-	if q.Choice.SkippedDeepening() || (q.Choice != nil && q.Choice.Verdict.UnderItsBounds().Grade().Passes()) {
+	if q.Choice.SkippedDeepening() || (q.Choice != nil && q.chosenVerdict(ctx).UnderItsBounds().Grade().Passes()) {
+		v := q.chosenVerdict(ctx)
 		pass := *q.Choice
-		pass.Verdict = q.chosenVerdict()
+		pass.Verdict = v
 		how = tolerance.After(pass, how)
 	} else if q.Choice != nil && q.Choice.Verdict.Kind == verify.Counterexample {
 		how = tolerance.AfterBreak(how)

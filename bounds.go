@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/datalog"
 	"molly/internal/decide"
+	"molly/internal/decide/doubt"
 	"molly/internal/spec/offered"
 	"molly/verify"
 )
@@ -188,8 +189,11 @@ func (p *Program) keepingCounterexamples(ctx context.Context, o Options) (*Quest
 	return own, nil
 }
 
-// chosenVerdict returns a copy of the verdict of q.Choice.
-func (q *Question) chosenVerdict() *Verdict { return new(*q.Choice.Verdict) }
+// chosenVerdict returns a copy of the verdict of q.Choice, with its doubts.
+func (q *Question) chosenVerdict(ctx context.Context) *Verdict {
+	doubt.Settle(ctx, q.Source().Program, q.Choice)
+	return new(*q.Choice.Verdict)
+}
 
 // boundsMatter reports whether the user has set the bounds, or a pass depends on them.
 func (q *Question) boundsMatter() bool {

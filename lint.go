@@ -11,8 +11,10 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
+	"molly/internal/decide"
 	"molly/internal/decide/doubt"
 	"molly/internal/lint"
+	"molly/internal/warn"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/expect"
@@ -135,11 +137,16 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 	return list
 }
 
-// check adds the doubts and the further warnings to a verdict.
-func (q *Question) check(ctx context.Context, v *Verdict, o Search) {
+// settle adds the doubts and the further warnings to a verdict under the bounds of q.
+func (q *Question) settle(ctx context.Context, v *Verdict, o Search) {
+	if q.Choice != nil && v.Kind == verify.Certified { // it stands for all runs that the choice covers
+		chosen := q.chosenVerdict(ctx)
+		v.Warnings, v.Doubts = chosen.Warnings, chosen.Doubts
+		return
+	}
 	runs := q.allRuns()
-	runs.Strategy, runs.Effort = o.Strategy, q.effort
-	doubt.Check(ctx, q.Source().Program, runs, q.Choice, v)
+	runs.Strategy = o.Strategy
+	doubt.Settle(ctx, q.Source().Program, &decide.Answer{Asked: runs, Verdict: v, Effort: q.effort})
 }
 
 // ScenarioWarnings returns the warnings that put a counterexample in doubt, because its run shows a
@@ -148,7 +155,7 @@ func (q *Question) ScenarioWarnings(ctx context.Context, sc Scenario) (list []ve
 	// The counterexample stands without the warnings, so errors do not matter.
 	if slices.ContainsFunc(q.Datalog().Relations, func(r datalog.Relation) bool { return r.Key != nil }) {
 		if run, err := q.RunAtEOT(ctx, sc); err == nil {
-			list = verify.KeyConflictsIn(ctx, run)
+			list = warn.KeyConflictsIn(ctx, run)
 		}
 	}
 	if p := q.Datalog(); p.Parts != nil && p.Queues != nil {
@@ -158,7 +165,7 @@ func (q *Question) ScenarioWarnings(ctx context.Context, sc Scenario) (list []ve
 	}
 	if q.Spec.Pauses > 0 && q.Datalog().Linearizables != nil {
 		if run, err := q.Run(ctx, sc); err == nil {
-			list = append(list, verify.LateCalls(run.Run)...)
+			list = append(list, warn.LateCalls(run.Run)...)
 		}
 	}
 	return list

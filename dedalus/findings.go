@@ -25,14 +25,11 @@ func (p *Program) AllFindings() Diagnostics {
 	return found
 }
 
-// evaluated lists the codes of the warnings that may be found only by running the program.
-var evaluated = []string{"crashed-state", "dropped", "hidden-wait", "history", "inferred-nodes", "key-conflict", "negative-remainder", "no-header", "no-node", "no-return", "racing-updates", "second-opinion", "silent-node", "stale-figure", "timer-reset", "two-headers", "unreachable", "vacuous", "wide-excuse"}
-
 // Judges reports whether AllFindings finds every warning with the given code. It does if the check is
 // static and the program's directive has the settings that the check needs.
 func (p *Program) Judges(code string) bool {
-	switch {
-	case slices.Contains(evaluated, code):
+	switch kind, _ := CodeNamed(code); {
+	case kind.FoundBy != ByText:
 		return false
 	case code == "horizon", code == codeInadmissible: // a flag or an expectation can set bounds that need the comment
 		return false

@@ -31,6 +31,10 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		if !similar {
 			meant, similar = misspelledNode(location.Text(), nodes)
 		}
+		if !similar && kind == "fact" && isLoneStray(p.loaded, id, location, nodes) {
+			meant = nearest.Word(location.Text(), nodes)
+			similar = meant != "" && len(meant) != len(location.Text()) // with the same length, it is another of a series
+		}
 		if !similar && kind != "input" && !slices.Contains(p.replacedNodes, location.Text()) {
 			return
 		}
@@ -68,6 +72,20 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		}
 	}
 	return list
+}
+
+// isLoneStray reports whether a relation has facts at nodes, and at just one other location.
+func isLoneStray(p *datalog.Program, id datalog.RelID, location datalog.Value, nodes []string) (atNodes bool) {
+	for f := range p.AllFacts() {
+		if f.Relation != id || f.Args[0] == location {
+			continue
+		}
+		if !slices.Contains(nodes, f.Args[0].Text()) {
+			return false
+		}
+		atNodes = true
+	}
+	return atNodes
 }
 
 // exchangedFacts finds the facts that have a node not in the first column, but in one in which the facts of

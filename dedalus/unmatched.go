@@ -31,6 +31,10 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 			list = append(list, p.warning(m.Pos, name, report.CodeNoMatch, m.Text, "it can hold only "+quoteSome(m.Held)))
 		}
 	}
+	for _, m := range p.loaded.UnreadStrings(nodes) {
+		name := p.loaded.SourceName(m.Relation)
+		list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant)))
+	}
 	return list
 }
 

@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"molly/failure"
+	"molly/internal/decide"
 	"molly/internal/spec/implies"
+	"molly/verify"
 )
 
 // Row is the part of the table with one EOT. For each number of crashes, in increasing order, it
@@ -105,4 +107,25 @@ func (r *Row) follows(traits implies.Program, c Cell, spec failure.Spec) bool {
 		return traits.Covers(spec, c.Spec) == nil
 	}
 	return false
+}
+
+// unsafe returns the largest cell of a row if some scenario of it violates a never invariant, and otherwise nil. The
+// other counterexamples may only end before the protocol has recovered.
+func (s *Sweep) unsafe(ctx context.Context, row Row) (*Cell, error) {
+	names := decide.NeverNames(s.source())
+	largest := row.Cells[len(row.Cells)-1][row.EOT-1]
+	if names == nil || largest.Answer != Breaks {
+		return nil, nil
+	}
+	safety, err := s.source().Select(names...)
+	if err != nil {
+		return nil, err
+	}
+	o := s.options.Verify
+	o.Spec, o.Spec.Inputs, o.All = largest.Spec, nil, false
+	v, err := decide.Verify(ctx, decide.Given(safety, o))
+	if err != nil || v.Kind != verify.Counterexample {
+		return nil, err
+	}
+	return &Cell{Spec: largest.Spec, Answer: Breaks, Scenario: v.Findings[0].Scenario}, nil
 }

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -30,6 +31,8 @@ type Swept struct {
 	Variant Variant
 	Paths   []*Path
 	Rows    []Row
+	// Unsafe is a cell of the table with a violation of a never invariant, or nil.
+	Unsafe  *Cell
 	Program *datalog.Program // with the facts of the variant
 }
 
@@ -52,6 +55,33 @@ func (s Swept) Passes() (cells []Cell) {
 		cells = append(cells, last[crashes])
 	}
 	return cells
+}
+
+// Maximal returns the cells that are certified and not vacuous, except those within the bounds of another. The last
+// is the last of [Swept.Passes].
+func (s Swept) Maximal() (cells []Cell) {
+	for _, row := range s.Rows {
+		cells = append(cells, slices.Concat(row.Cells...)...)
+	}
+	cells = slices.DeleteFunc(cells, func(c Cell) bool { return c.Answer != Holds || c.Vacuous })
+	var maximal []Cell
+	for _, c := range append(cells, s.Passes()...) {
+		isWithin := func(other Cell) bool {
+			return other.Spec.EOT <= c.Spec.EOT && other.Spec.EFF <= c.Spec.EFF && other.Spec.Crashes <= c.Spec.Crashes
+		}
+		maximal = append(slices.DeleteFunc(maximal, isWithin), c)
+	}
+	return maximal
+}
+
+// Unsafe returns the first [Swept.Unsafe], or nil.
+func (r *Result) Unsafe() *Cell {
+	for _, v := range r.Variants {
+		if v.Unsafe != nil {
+			return v.Unsafe
+		}
+	}
+	return nil
 }
 
 // Has reports whether some path has the given ending.
@@ -162,10 +192,15 @@ func (r *Result) sweep(ctx context.Context, p *datalog.Program, plan Plan, v Var
 	tell(Event{Kind: VariantBegins, Variant: v})
 	if plan.Grid {
 		tell(Event{Kind: TableBegins, Variant: v})
-		return r.stopped(s.Grid(ctx, func(row Row) {
+		var failed error
+		err := s.Grid(ctx, func(row Row) {
 			swept.Rows = append(swept.Rows, row)
 			tell(Event{Kind: RowDecided, Variant: v, Row: row})
-		}))
+			if swept.Unsafe == nil && failed == nil {
+				swept.Unsafe, failed = s.unsafe(ctx, row)
+			}
+		})
+		return r.stopped(cmp.Or(err, failed))
 	}
 	for crashes := plan.MinCrashes; crashes <= plan.MaxCrashes; crashes++ {
 		tell(Event{Kind: PathBegins, Variant: v, Crashes: crashes})

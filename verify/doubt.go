@@ -21,6 +21,12 @@ type Doubt struct {
 // Doubts are the reasons to think that a spec is not the intended one. Vacuous invariants come last.
 type Doubts []Doubt
 
+// Pending returns the doubt of a result whose doubts have not been sought.
+func Pending() Doubts {
+	d := dedalus.Warned("unfinished", "the search for doubts has not run")
+	return Doubts{{Diagnostic: d}}
+}
+
 // DoubtsIn selects the doubts among some warnings about a program, with the likely causes first.
 func DoubtsIn(p *dedalus.Program, warnings dedalus.Diagnostics) (list Doubts) {
 	var effects Doubts // an unused relation or a silent node is more often the effect of a mistake than its cause
@@ -58,7 +64,7 @@ func (list Doubts) Describe() string {
 // Reason names the doubt and its line.
 func (d *Doubt) Reason() string {
 	text := d.Message
-	if d.Code != CodeVacuous {
+	if d.Code != CodeVacuous && d.Code != "unfinished" {
 		text = "a warning can hide a violation: " + text
 	}
 	if d.Pos.IsValid() {
@@ -86,7 +92,7 @@ func (d *Doubt) Describe() string {
 // Diagnostic converts a warning about a program.
 func (w Warning) Diagnostic(p *dedalus.Program) dedalus.Diagnostic {
 	return dedalus.Diagnostic{
-		Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: p.Line(w.Pos), Width: 1,
-		Hint: w.Hint, Harmless: w.Harmless,
+		Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: p.Line(w.Pos), Width: max(w.Width, 1),
+		Notes: w.Notes, Fixes: w.Fixes, Hint: w.Hint, Harmless: w.Harmless,
 	}
 }

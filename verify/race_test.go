@@ -353,31 +353,6 @@ func TestRaceIsDeterministic(t *testing.T) {
 	}
 }
 
-// In a long run, a proof can rule out racing updates, but it must not hide one.
-func TestRacingUpdatesWithProver(t *testing.T) {
-	for second, want := range map[string]int{"1..2": 1, "2..3": 0} {
-		p, o := problem(t, `// molly: eot=400 eff=399 crashes=0 nodes=a,b,s
-			persistent n(S, K) key(S) default 0;
-			go("a")@1; may go("b")@`+second+`;
-			add("s", C)@async :- go(C);
-			n(S, K + 1)@next :- add(S, _), n(S, K);
-			never(S) :- n(S, K), K > 2;`)
-		w, err := verify.NewSearchWorld(t.Context(), p.Datalog(), o)
-		if err != nil {
-			t.Fatal(err)
-		}
-		var proof verify.Proof
-		list, err := w.RacingUpdates(t.Context(), verify.Auto, func(variant *datalog.Program) verify.Prover {
-			prover := prove.For(variant, o)
-			proof, _ = prover(t.Context())
-			return prover
-		})
-		if err != nil || len(list) != want || proof.Holds != (want == 0) {
-			t.Errorf("go(b)@%s: %v, %v, %+v", second, list, err, proof)
-		}
-	}
-}
-
 // Each view between a message and an update adds one rule, not a factor.
 func TestRacingRulesDoNotMultiply(t *testing.T) {
 	p, o := problem(t, `// molly: eot=4 eff=0 crashes=0 nodes=a,b,s
@@ -397,7 +372,7 @@ func TestRacingRulesDoNotMultiply(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if list, err := w.RacingUpdates(t.Context(), verify.Symbolic, nil); err != nil || len(list) != 1 {
-		t.Errorf("warnings %v, %v", list, err)
+	if found, err := w.Probe(t.Context(), w.Program().WithRacingUpdates(keyed), verify.Symbolic, nil); found == nil {
+		t.Errorf("there is no race: %v", err)
 	}
 }

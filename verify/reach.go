@@ -63,8 +63,9 @@ type Owing struct {
 	Warnings []Warning // from the symbolic evaluation
 }
 
-// Owing analyzes the invariant's vacuity and dependencies. It fails like Verify.
-func (w *World) Owing(ctx context.Context) (*Owing, error) {
+// Owing analyzes the invariant's vacuity and dependencies. Only with messages, it lists those.
+// It fails like Verify.
+func (w *World) Owing(ctx context.Context, messages bool) (*Owing, error) {
 	s := w.begin(ctx, Options{})
 	free, err := s.begin()
 	if err == nil {
@@ -78,8 +79,10 @@ func (w *World) Owing(ctx context.Context) (*Owing, error) {
 	}
 	s.warn()
 	o := &Owing{Owed: s.verdict.Owed, Warnings: s.verdict.Warnings}
-	if _, o.Messages, err = s.roles(); err != nil {
-		return nil, err
+	if messages {
+		if _, o.Messages, err = s.roles(); err != nil {
+			return nil, err
+		}
 	}
 	any := s.anyFails(func(string) bool { return true })
 	possible, err := s.ask(circuit.True).Possible(ctx, []circuit.Lit{s.space.Circuit.And(s.query.pre(), any)})

@@ -81,7 +81,7 @@ func reaches(task randprog.Task, about datalog.RelID) (got, want reaching, probl
 	if err != nil {
 		return got, want, err.Error()
 	}
-	owing, err := w.Owing(ctx)
+	owing, err := w.Owing(ctx, true)
 	if err != nil {
 		return got, want, err.Error()
 	}

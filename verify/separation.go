@@ -85,13 +85,13 @@ func (s Separation) Declaration(p *datalog.Program) string {
 		return ""
 	}
 	header, part := slices.Repeat([]string{"_"}, len(s.Header.Args)), slices.Repeat([]string{"_"}, len(s.Part.Args))
-	header[0] = cmp.Or(headVariable(headerRule, 0), "Receiver")
+	header[0] = cmp.Or(headerRule.HeadVariable(0), "Receiver")
 	part[0] = header[0]
 	shared := [][2]int{{0, 0}}
 	for i := 1; i < len(header); i++ {
-		name := headVariable(headerRule, i)
+		name := headerRule.HeadVariable(i)
 		for j := 1; j < len(part) && name != "" && !slices.Contains(part, name); j++ {
-			if headVariable(partRule, j) == name && s.Part.Args[j] == s.Header.Args[i] {
+			if partRule.HeadVariable(j) == name && s.Part.Args[j] == s.Header.Args[i] {
 				header[i], part[j] = name, name
 				shared = append(shared, [2]int{i, j})
 			}
@@ -135,10 +135,12 @@ func (s Separation) identifiesParts(shared [][2]int) bool {
 	return !slices.ContainsFunc(owners, func(n int) bool { return n != 1 })
 }
 
-// headVariable returns the name of the variable in a column of a rule's head, or "".
-func headVariable(r *datalog.Rule, column int) string {
-	if t := r.Head.Args[column].Term; t.Kind == datalog.Variable {
-		return r.Vars[t.Var]
+// SentTogether returns two messages of a run as a separation, if they can be the effects of one event.
+func SentTogether(run *eval.Run, a, b eval.Message) (s Separation, found bool) {
+	if a.From != b.From || !commonOrigin(run.Program(), a, b) {
+		return s, false
 	}
-	return ""
+	s = guessHeader(run.Program(), a, b)
+	s.run = run
+	return s, true
 }

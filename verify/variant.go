@@ -8,29 +8,43 @@ import (
 	"molly/eval"
 )
 
-// searchVariant returns the first counterexample, or nil, of a program that has other invariants than
-// w's. If it only observes w's program, they share a symbolic evaluation.
-// prover is for p, and may be nil.
-func (w *World) searchVariant(
-	ctx context.Context, p *datalog.Program, strategy Strategy, prover Prover,
-) (*World, *Finding, error) {
+// Program returns the program with the rules and inputs that the failure model adds.
+func (w *World) Program() *datalog.Program { return w.program }
+
+// Probe returns the run of the first counterexample, or nil, of a program that has other invariants than
+// [World.Program]. If it only observes that program, they share a symbolic evaluation. prover is for p, and may
+// be nil. It fails like [World.Verify].
+func (w *World) Probe(ctx context.Context, p *datalog.Program, strategy Strategy, prover Prover) (*Judged, error) {
+	if w.space != nil {
+		prover = nil
+	}
 	variant, err := NewSearchWorld(ctx, p, w.options)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	if strategy == IC3 { // it finds no counterexample
 		strategy = Auto
 	}
 	if w.space != nil && extends(w.space, p) && (strategy == Auto || strategy == Symbolic) {
 		if variant.space, err = variant.eval.Extend(ctx, w.space); err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 	}
 	v, err := variant.Verify(ctx, Options{Strategy: strategy, Prover: prover, verdictOnly: true})
 	if v == nil || len(v.Findings) == 0 {
-		return nil, nil, err
+		return nil, err
 	}
-	return variant, &v.Findings[0], nil
+	return variant.Judge(ctx, v.Findings[0].Scenario)
+}
+
+// Holds reports whether no admissible execution violates the invariants of a program. It fails like [Verify].
+func Holds(ctx context.Context, p *datalog.Program, o Options) (bool, error) {
+	w, err := NewSearchWorld(ctx, p, o)
+	if err != nil {
+		return false, err
+	}
+	v, err := w.Verify(ctx, Options{Strategy: Symbolic, verdictOnly: true})
+	return err == nil && v.Kind == Certified, err
 }
 
 // extends reports whether [eval.Evaluator.Extend] can add the new relations of a variant to an evaluation.

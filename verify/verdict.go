@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"time"
 
+	"molly/dedalus"
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/hazard"
@@ -137,6 +138,10 @@ type Warning struct {
 	Hint string           // how to fix it, if known
 	// Harmless is as in [molly/dedalus.Diagnostic].
 	Harmless bool
+	// These are as there too. A Width of 0 means 1.
+	Width int
+	Notes []dedalus.Note
+	Fixes []dedalus.Fix
 }
 
 // ProgramError is a runtime error in the program, such as an integer overflow.

@@ -73,19 +73,21 @@ func (s *search) warnSilent(nodes []string) {
 	}
 }
 
-// Misdirected warns about the messages of one run whose sender or receiver is not a node.
-func Misdirected(run *eval.Lineage) []Warning { return misdirected(run.Program(), run.Misdirected()) }
+// Misdirected warns about a message whose sender or receiver is not a node.
+func Misdirected(p *datalog.Program, m eval.Misdirected) Warning {
+	r := &p.Rules[m.Rule]
+	return Warning{
+		Code: "no-node", Pos: r.Pos,
+		Text: fmt.Sprintf("a message %s from %v to %v never arrives: sender or receiver is not a node",
+			p.SourceName(r.Head.Relation), m.From, m.To),
+	}
+}
 
-// misdirected warns about messages whose sender or receiver is not a node.
 func misdirected(p *datalog.Program, messages []eval.Misdirected) (list []Warning) {
 	for _, m := range messages {
-		r := &p.Rules[m.Rule]
-		w := Warning{
-			Code: "no-node", Pos: r.Pos,
-			Text: fmt.Sprintf("a message %s from %v to %v never arrives: sender or receiver is not a node",
-				p.SourceName(r.Head.Relation), m.From, m.To),
-		}
-		if !slices.Contains(list, w) { // a rewriting can repeat a rule
+		w := Misdirected(p, m)
+		isRepeated := func(other Warning) bool { return other.Pos == w.Pos && other.Text == w.Text }
+		if !slices.ContainsFunc(list, isRepeated) { // a rewriting can repeat a rule
 			list = append(list, w)
 		}
 	}

@@ -7,18 +7,21 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/internal/base/atomicfile"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/terminal"
 	"molly/internal/output/text"
 	"molly/internal/output/wire"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // certificate holds the --certificate flag and the outcome of writing the file.
 type certificate struct {
-	file  string // "" if the flag is not set
-	bytes int
-	err   error // why no certificate was written
+	file    string // "" if the flag is not set
+	bytes   int
+	partial bool  // it has only the never invariants
+	err     error // why no certificate was written
 }
 
 // register adds --certificate.
@@ -70,6 +73,23 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 		c.save(made.Bytes())
 	}
 	return nil
+}
+
+// writeProof writes the certificate of a proof or, if only they are proved, of its never invariants.
+func (c *certificate) writeProof(e *session, r *prove.Result) {
+	source, names := e.Source(), r.ProvedInvariants()
+	switch {
+	case c.file == "":
+	case r.OnlySafety != nil && len(names) == len(decide.NeverNames(e.Datalog())):
+		if safety, err := source.Select(names...); err == nil && !c.withhold(e, r.Doubts != nil) {
+			c.save(r.OnlySafety.Certificate(safety.Program).Bytes())
+			c.partial = true
+		}
+	case r.Verdict != prove.Proved:
+		c.err = errors.New("there is no verdict")
+	case !c.withhold(e, !r.Grade().Passes()):
+		c.save(r.Certificate(source.Program).Bytes())
+	}
 }
 
 // save writes the file. After an error, the verdict is still printed.

@@ -39,6 +39,8 @@ type certificateCheck struct {
 	settle    bool   // crashes need to be covered only until EFF
 	asked     bool   // spec or outcomes was set on the command line
 	cnf, lrat string // output files, or ""
+	// reservation is why a valid certificate is no pass, or "".
+	reservation string
 }
 
 func (t *tool) checkCertificateCommand() *cobra.Command {
@@ -98,6 +100,9 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 		return err
 	}
 	t.Show(program.Warnings)
+	if stored.bounded == nil || stored.bounded.Verdict == certify.Certified { // a counterexample stays one
+		k.reservation = verify.DoubtsIn(program.Program, program.Warnings).Describe()
+	}
 	switch {
 	case stored.table != nil:
 		err = t.checkTable(ctx, k, program, stored.table)
@@ -220,15 +225,25 @@ func (t *tool) warnOfMeanings(read legacy.Reading) {
 
 // accept ends the command for a valid certificate of another command. It is inconclusive if it is outdated.
 func (t *tool) accept(k *certificateCheck, read legacy.Reading, command string, out wire.CheckCertificate, printText func() error) error {
-	code := exitOK
+	condition := "For the spec as written"
 	if read.Outdated() {
-		code, out.Inconclusive = exitInconclusive, legacy.Advice(command)
+		k.reservation, condition = legacy.Advice(command), "Under those semantics"
+	}
+	out.Inconclusive = k.reservation
+	return t.conclude(k, out.Within(read), condition, printText)
+}
+
+// conclude prints the result for a valid certificate. After a reservation, its text holds under some condition.
+func (t *tool) conclude(k *certificateCheck, document any, condition string, printText func() error) error {
+	code := exitOK
+	if k.reservation != "" {
+		code = exitInconclusive
 	}
 	if k.sources.json {
-		return cmp.Or(wire.Encode(&t.Out, out.Within(read)), ended(code))
+		return cmp.Or(wire.Encode(&t.Out, document), ended(code))
 	}
-	if read.Outdated() {
-		fmt.Fprintf(&t.Out, "%s: %s\n\nUnder those semantics:\n", t.style.Paint(text.Doubt, "inconclusive"), out.Inconclusive)
+	if k.reservation != "" {
+		fmt.Fprintf(&t.Out, "%s: %s\n\n%s:\n", t.style.Paint(text.Doubt, "inconclusive"), k.reservation, condition)
 	}
 	return cmp.Or(printText(), ended(code))
 }

@@ -58,10 +58,9 @@ func (t *tool) checkTable(ctx context.Context, k *certificateCheck, program *mol
 	if all.Proofs[0].Omitted(program.Datalog()) != nil {
 		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
 	}
-	if k.sources.json {
-		return wire.Encode(&t.Out, checkedDocument(all.Axes, cells))
-	}
-	return t.printChecked(all.Axes, cells)
+	k.reservation = cmp.Or(k.reservation, all.Lacks(program))
+	document := checkedDocument(all.Axes, cells, k.reservation)
+	return t.conclude(k, document, "The certificate has these results", func() error { return t.printChecked(all.Axes, cells) })
 }
 
 func (t *tool) checkCell(
@@ -93,9 +92,9 @@ func (t *tool) checkCell(
 	return cell, nil
 }
 
-func checkedDocument(axes grid.Axes, cells []checkedCell) any {
-	sizes := wire.CheckSizes{Schema: wire.Schema, Valid: true, Role: axes[0].Name}
-	table := wire.CheckTable{Schema: wire.Schema, Valid: true}
+func checkedDocument(axes grid.Axes, cells []checkedCell, reservation string) any {
+	sizes := wire.CheckSizes{Schema: wire.Schema, Valid: true, Inconclusive: reservation, Role: axes[0].Name}
+	table := wire.CheckTable{Schema: wire.Schema, Valid: true, Inconclusive: reservation}
 	for i, a := range axes {
 		var values []int
 		for _, c := range cells {

@@ -89,17 +89,18 @@ func interimReport(t *tool, p *molly.Program, a *decide.Answer, o verify.Options
 	return r
 }
 
-// reportInterim gives the backstop each state of a proof attempt.
+// reportInterim gives the backstop each state of a proof attempt. It saves and announces a finished part.
 func (f *proveFlags) reportInterim(e *session, a *proving.Attempt) {
-	newTool, question, warnings := e.detached(), *e.Question, e.warnings
-	flags := proveFlags{certificate: certificate{file: f.certificate.file, err: errors.New("there is no proof")}}
-	flags.sources.json = f.sources.json
-	options := f.unbounded.Options
-	publish := func(result func(limit string) *prove.Result) {
+	newTool, question := e.detached(), *e.Question
+	publish := func(warnings dedalus.Diagnostics, known prove.Result, saved certificate) {
+		flags := proveFlags{certificate: saved}
+		flags.sources.json = f.sources.json
 		e.Backstop.Provisionally(func(cause error) ([]byte, int) {
 			late := &session{tool: newTool(), Question: &question, warnings: warnings}
-			proof := text.Proof{Result: result(classify(cause).Text)}
-			if proof.Witness != nil {
+			proof := text.Proof{Result: new(known)}
+			if proof.Verdict == prove.Unknown {
+				proof.Reason = classify(cause).Text
+			} else if proof.Witness != nil {
 				late.Spec = proof.Witness.Spec
 			}
 			if !flags.sources.json {
@@ -110,21 +111,13 @@ func (f *proveFlags) reportInterim(e *session, a *proving.Attempt) {
 			return late.Out.Bytes(), late.Counted(flags.code(endedBy(cause), proof))
 		})
 	}
-	unknown := func(found string) {
-		publish(func(limit string) *prove.Result {
-			return &prove.Result{Verdict: prove.Unknown, Options: options, Reason: limit + found}
-		})
+	none := certificate{file: f.certificate.file, err: errors.New("there is no proof")}
+	publish(e.warnings, prove.Result{Verdict: prove.Unknown, Options: f.unbounded.Options}, none)
+	a.Refuted = func(r prove.Result) { publish(e.warnings, r, none) }
+	a.Interim = func(known proving.Attempt) {
+		saved := certificate{file: f.certificate.file}
+		saved.writeProof(e, known.Proof.Result)
+		publish(known.Warnings, *known.Proof.Result, saved)
+		f.unbounded.finished = known.Proof.Result
 	}
-	unknown("")
-	var shown prove.Progress
-	f.unbounded.Progress = func(p prove.Progress) {
-		if p.Proved && !shown.Proved {
-			unknown("; a proof was found, but not yet checked")
-		} else if p.Safe && !shown.Safe && !shown.Proved {
-			unknown("; a proof of the never invariants was found, but not yet checked")
-		}
-		shown.Proved, shown.Safe = shown.Proved || p.Proved, shown.Safe || p.Safe
-		options.Progress(p)
-	}
-	a.Refuted = func(r prove.Result) { publish(func(string) *prove.Result { return &r }) }
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -41,6 +42,8 @@ func (t *tool) lint(s sources, names []string) error {
 	code := exitOK
 	if found.HasErrors() {
 		code = exitUsage
+	} else if slices.ContainsFunc(found, func(d dedalus.Diagnostic) bool { return d.Class() == dedalus.Doubt }) {
+		code = exitInconclusive
 	}
 	if s.json {
 		if err == nil {

@@ -26,8 +26,9 @@ import (
 // unboundedFlags are the flags that prove and compile --to aiger share.
 type unboundedFlags struct {
 	prove.Options
-	lacksSettle bool // see [decide.LacksSettle]
-	hasDoubt    bool // no proof will count
+	lacksSettle bool          // see [decide.LacksSettle]
+	hasDoubt    bool          // no proof will count
+	finished    *prove.Result // the part that an interrupt would print, or nil
 }
 
 func (f *unboundedFlags) register(c *cobra.Command) {
@@ -79,7 +80,7 @@ func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 // slowNote returns the note for a slow proof, or "".
 func (f *unboundedFlags) slowNote(p prove.Progress) string {
 	const hint = "  hint: lemmas, which suit large specs, prove progress only with --settle"
-	note := provedSoFar(p, f.Caps)
+	note := provedSoFar(f.finished)
 	switch {
 	case f.hasDoubt:
 		return ""
@@ -92,28 +93,28 @@ func (f *unboundedFlags) slowNote(p prove.Progress) string {
 }
 
 // provedSoFar returns a note on the finished part of a proof, or "".
-func provedSoFar(p prove.Progress, caps prove.Caps) string {
-	note := "note: " + claim.UnderCaps(caps)
-	switch {
-	case p.Proved:
+func provedSoFar(r *prove.Result) string {
+	if r == nil || r.Doubts != nil {
+		return ""
+	}
+	note := "note: " + claim.UnderCaps(r.Options.Caps)
+	if r.Verdict == prove.Proved {
 		return note + "the spec is proved to recover; the search for the least recovery time continues\n" +
 			"  hint: Ctrl-C or --timeout ends it, and prints the proof"
-	case p.Safe:
-		return note + "the never invariants are proved; the search continues for the other properties\n" +
-			"  hint: Ctrl-C or --timeout ends it, and prints the proved invariants"
 	}
-	return ""
+	return note + "the never invariants are proved; the search continues for the other properties\n" +
+		"  hint: Ctrl-C or --timeout ends it, and prints the proved invariants"
 }
 
 const recoveryPatience = 5 * time.Second
 
 type proveFlags struct {
 	questionFlags
-	unbounded         unboundedFlags
-	strict, showProof bool
-	verbose           bool
-	certificate       certificate
-	table             tableFlags
+	unbounded   unboundedFlags
+	showProof   bool
+	verbose     bool
+	certificate certificate
+	table       tableFlags
 }
 
 func (t *tool) proveCommand() *cobra.Command {
@@ -127,7 +128,7 @@ func (t *tool) proveCommand() *cobra.Command {
 	f.table.register(c)
 	f.certificate.register(c)
 	flags := c.Flags()
-	flags.BoolVar(&f.strict, "strict", false, "treat an unfinished check for a doubt as inconclusive")
+	flags.Bool("strict", false, "no effect: a proof passes only if each check for a doubt has finished")
 	flags.BoolVar(&f.showProof, "show-proof", false, "print the inductive invariant")
 	flags.BoolVar(&f.verbose, "verbose", false, "print the details of the result, and the work of each search")
 	flags.Lookup("eot").Hidden, flags.Lookup("eff").Hidden = true, true
@@ -190,7 +191,7 @@ func (f *proveFlags) newAttempt(c *cobra.Command, e *session) (_ *proving.Attemp
 	f.unbounded.PreferClauses = f.showProof
 	f.unbounded.SearchLonger = c.Flags().Changed("timeout")
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
-	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings, Strict: f.strict}
+	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings}
 	a.HidesWitnesses = !f.sources.json && !f.verbose && !e.Datalog().OnlyClaims()
 	a.OnlyAsWritten = f.table.has(grid.Size) || f.unbounded.hasDoubt
 	return a, end
@@ -200,7 +201,7 @@ func (f *proveFlags) newAttempt(c *cobra.Command, e *session) (_ *proving.Attemp
 func (f *proveFlags) conclude(ctx context.Context, e *session, a *proving.Attempt) error {
 	e.Question, e.warnings = a.Question, a.Warnings
 	if a.Proof.Verdict != prove.Counterexample {
-		f.writeCertificate(e, a.Proof)
+		f.certificate.writeProof(e, a.Proof.Result)
 		return nil
 	}
 	if f.certificate.file != "" {
@@ -216,16 +217,6 @@ func (f *proveFlags) conclude(ctx context.Context, e *session, a *proving.Attemp
 	return a.Minimize(ctx, e.search, f.sources.json)
 }
 
-func (f *proveFlags) writeCertificate(e *session, proof text.Proof) {
-	switch {
-	case f.certificate.file == "":
-	case proof.Verdict != prove.Proved:
-		f.certificate.err = errors.New("there is no verdict")
-	case !f.certificate.withhold(e, !proof.Grade().Passes()):
-		f.certificate.save(proof.Certificate(e.Program.Program).Bytes())
-	}
-}
-
 func (f *proveFlags) print(e *session, a *proving.Attempt) error {
 	c := f.certificate
 	if f.sources.json {
@@ -239,6 +230,9 @@ func (f *proveFlags) print(e *session, a *proving.Attempt) error {
 	err := text.Prove(&e.Out, e.style, e.Subject(), proof)
 	if err == nil && c.file != "" {
 		err = text.Certificate(&e.Out, e.style, e.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
+	}
+	if c.partial && c.err == nil {
+		fmt.Fprintln(&e.Out, "It covers only the never invariants.")
 	}
 	return err
 }

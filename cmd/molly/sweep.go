@@ -183,7 +183,7 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	if err := e.addVacuity(c.Context(), &subject, result); err != nil {
+	if err := e.settleSweep(c.Context(), &subject, result); err != nil {
 		return err
 	}
 	if err := f.reportAndDraw(c.Context(), *e, result.Witness()); err != nil {
@@ -201,6 +201,9 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		if err := e.PrintLaTeX(write); err != nil {
 			return err
 		}
+	}
+	if unsafe := result.Unsafe(); unsafe != nil && sweepCode(result) == exitCounterexample {
+		return cli.Exit(exitCounterexample, fmt.Sprintf("counterexample: under %v, %v violates a never invariant", unsafe.Spec, unsafe.Scenario))
 	}
 	outcome := cmp.Or(ended(sweepCode(result)), e.passed(subject.Doubts))
 	if outcome == nil && hasVacuousGrid(result) {
@@ -256,7 +259,7 @@ func sweepCode(r *sweep.Result) int {
 		return exitInterrupted
 	case r.Has(sweep.Overflows), hasGridWithError(r):
 		return exitUsage
-	case r.Has(sweep.Broken):
+	case r.Has(sweep.Broken), r.Unsafe() != nil:
 		return exitCounterexample
 	case r.Stopped != nil, r.Has(sweep.NoGoodRun), r.Has(sweep.Inconclusive):
 		return exitInconclusive

@@ -4,32 +4,68 @@ import (
 	"context"
 	"slices"
 
+	"molly/dedalus"
+	"molly/dedalus/datalog"
+	"molly/internal/decide"
 	"molly/internal/decide/doubt"
 	"molly/internal/output/text"
+	"molly/internal/warn"
 	"molly/sweep"
 	"molly/verify"
 )
 
-// sweptSubject searches for the doubts about a spec, before a sweep prints its first pass.
+// sweptSubject searches briefly for the doubts about a spec, before a sweep prints its first cell.
 func (e *session) sweptSubject(ctx context.Context) text.Subject {
-	e.warn(doubt.BeforeSweep(ctx, e.Source().Program, e.problem()))
+	e.warn(doubt.Preview(ctx, e.Source().Program, e.problem()))
 	subject := e.Subject()
 	subject.Doubts = verify.DoubtsIn(e.Program.Program, e.warnings)
 	return subject
 }
 
-// addVacuity adds the vacuous invariants to the doubts of a sweep that would otherwise pass.
-func (e *session) addVacuity(ctx context.Context, subject *text.Subject, r *sweep.Result) (err error) {
-	// A variant shifts the facts, so it is another program.
-	if subject.Doubts != nil || sweepCode(r) != exitOK || len(r.Variants) != 1 || len(r.Variants[0].Variant) > 0 {
+// settleSweep gives a sweep that would otherwise pass the doubts of verify. Its largest cells include the runs of all
+// others.
+func (e *session) settleSweep(ctx context.Context, subject *text.Subject, r *sweep.Result) error {
+	if subject.Doubts != nil || sweepCode(r) != exitOK {
 		return nil
 	}
-	if passes := r.Variants[0].Passes(); passes != nil {
-		o := e.problem()
-		o.Spec = passes[len(passes)-1].Spec
-		subject.Doubts, err = doubt.AfterSweep(ctx, e.Source().Program, o)
+	for _, swept := range r.Variants {
+		shifted, err := swept.Variant.Shift(e.Source().Datalog())
+		if err != nil {
+			return err
+		}
+		if subject.Doubts, err = e.doubtsOfCells(ctx, shifted, swept.Maximal()); subject.Doubts != nil || err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
+}
+
+// doubtsOfCells returns the doubts of the first cell that has any, and shows their warnings. Only the last cell must
+// exercise every invariant and node.
+func (e *session) doubtsOfCells(ctx context.Context, p *datalog.Program, cells []sweep.Cell) (doubts verify.Doubts, _ error) {
+	for i, cell := range cells {
+		o := e.problem()
+		o.Spec, o.Spec.Inputs, o.Properties = cell.Spec, nil, true
+		v, err := doubt.Verify(ctx, e.Source().Program, decide.Given(p, o))
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range v.Doubts {
+			switch {
+			case i < len(cells)-1 && !warn.ShownByOneRun(d.Code):
+				continue
+			case d.Code == verify.CodeVacuous:
+				d.Message += " under " + cell.Spec.String()
+			default:
+				e.Show(dedalus.Diagnostics{d.Diagnostic})
+			}
+			doubts = append(doubts, d)
+		}
+		if doubts != nil {
+			break
+		}
+	}
+	return doubts, nil
 }
 
 // vacuousGrid is why a grid for which [hasVacuousGrid] holds is no pass.

@@ -39,7 +39,7 @@ func (t *tool) sweepEach(ctx context.Context, f *sweepFlags, files []string) err
 		})
 		line.End()
 		if err == nil {
-			err = e.addVacuity(ctx, &subject, result)
+			err = e.settleSweep(ctx, &subject, result)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", files[i], err)

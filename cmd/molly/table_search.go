@@ -45,13 +45,14 @@ func (f verifyFlags) searchCell(
 		return nil, err
 	}
 	r := f.newReport(e, t.Output.Format)
-	r.looksFurther = false
+	r.looksFurther = r.looksFurther && f.strict
 	r.outcome = e.verify(ctx, r.options)
 	if r.outcome.Verdict == nil {
 		return nil, e.failed(r.outcome.Err)
 	}
 	r.verdict, e.warnings = r.outcome.Verdict, r.outcome.Warnings
 	if f.strict {
+		r.further(ctx)
 		r.outcome.MakeStrict(ctx)
 	}
 

@@ -229,7 +229,7 @@ func (f *toleranceFlags) outcome(specs []toleranceSpec, limit error) error {
 		switch own := s.table.Own(); {
 		case own.Verdict == tolerance.Breaks:
 			code = exitCounterexample
-		case own.Verdict == tolerance.Undecided, s.table.Inconclusive != "", s.table.Unproved(own), s.table.ChecksNothing():
+		case own.Verdict == tolerance.Undecided, s.table.InDoubt(own), s.table.Unproved(own), s.table.ChecksNothing():
 			code = cmp.Or(code, exitInconclusive)
 		}
 		for _, name := range f.require {

@@ -145,7 +145,7 @@ func (p *Program) Select(names ...string) (*Program, error) {
 	s.Rules, s.Relations = nil, slices.Clone(p.Relations)
 	for _, r := range p.Rules {
 		id := r.Head.Relation
-		for _, part := range restrict(r, kept[id], removed[id]) {
+		for _, part := range p.restrict(r, kept[id], removed[id]) {
 			part.ID = len(s.Rules)
 			s.Rules = append(s.Rules, part)
 		}
@@ -168,7 +168,7 @@ func (p *Program) Select(names ...string) (*Program, error) {
 }
 
 // restrict returns rules that derive those tuples of r that belong to the kept properties.
-func restrict(r Rule, kept, removed []Property) (parts []Rule) {
+func (p *Program) restrict(r Rule, kept, removed []Property) (parts []Rule) {
 	name := r.Head.Args[0].Term
 	with := func(r Rule, op CompareOp, q Property) Rule {
 		test := Literal{Kind: Comparison, Op: op, Left: name, Pos: r.Pos}
@@ -187,7 +187,11 @@ func restrict(r Rule, kept, removed []Property) (parts []Rule) {
 			}
 		case q.Transient != nil: // only its own rule derives its name
 		case q.Named():
-			parts = append(parts, with(r, Equal, q))
+			if p.mayDeriveName(&r, q.Name) { // with its variable, the rule would remain an invariant of its own
+				part := with(r, Equal, q)
+				part.Head.Args = slices.Concat([]HeadTerm{{Term: stringTerm(q.Name)}}, r.Head.Args[1:])
+				parts = append(parts, part)
+			}
 		default:
 			for _, other := range removed {
 				r = with(r, NotEqual, other)
@@ -196,4 +200,13 @@ func restrict(r Rule, kept, removed []Property) (parts []Rule) {
 		}
 	}
 	return parts
+}
+
+// mayDeriveName reports whether a rule can derive the name of a property in its first column.
+func (p *Program) mayDeriveName(r *Rule, name string) bool {
+	x := newFlows(p, append([]string{}, p.Places()...))
+	x.index()
+	f := &flow{flows: x, seen: map[[2]int]bool{}, strings: map[string]bool{}}
+	f.head(r, 0)
+	return f.open || f.strings[name]
 }

@@ -57,7 +57,8 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 // the location of the given relation. The caller must add no inputs.
 func (p *Program) probing(of RelID) *rewriter {
 	w := p.withSameInputs()
-	w.Pre, w.Post, w.Never = NoRelation, NoRelation, w.helper(of, "probe", p.Relations[of].Types[0])
+	w.Pre, w.Post = NoRelation, NoRelation
+	w.Never = w.relation(Relation{Name: p.Relations[of].Name + ".probe", Types: p.Relations[of].Types[:1]})
 	return w
 }
 

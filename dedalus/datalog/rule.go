@@ -191,3 +191,11 @@ func (r *Rule) EachVariable(yield func(VarID)) {
 		}
 	}
 }
+
+// HeadVariable returns the name of the variable in a column of the head, or "".
+func (r *Rule) HeadVariable(column int) string {
+	if t := r.Head.Args[column].Term; t.Kind == Variable {
+		return r.Vars[t.Var]
+	}
+	return ""
+}

@@ -5,17 +5,21 @@ import "slices"
 // A transient declaration times single tuples. This file finds the ways in which a tuple can end although
 // the wait that it stands for goes on.
 
-// WithRenewals returns a program whose only invariant is violated if, from EFF on, a tuple of a transient
+// WithRenewals returns a program whose only invariant is violated if a tuple of a transient
 // relation replaces one that differs only in changing columns, such as an attempt number. The old and the new
 // tuple are the first premises of the violation. It also returns the other columns. The program is nil if no
-// column changes.
-func (p *Program) WithRenewals(t Transient) (_ *Program, steady []int) {
+// column changes. With fromEFF, earlier replacements do not count.
+func (p *Program) WithRenewals(t Transient, fromEFF bool) (_ *Program, steady []int) {
 	steady = p.steadyColumns(t.Relation)
 	if len(steady) == p.Relations[t.Relation].Arity() {
 		return nil, nil
 	}
 	w := p.probing(t.Relation)
-	w.forbidRenewal(t.Relation, steady, holds(w.rewritten.calm, nowhere))
+	if fromEFF {
+		w.forbidRenewal(t.Relation, steady, holds(w.rewritten.calm, nowhere))
+	} else {
+		w.forbidRenewal(t.Relation, steady)
+	}
 	return w.finish(), steady
 }
 

@@ -114,6 +114,50 @@ func (p *Program) UnmatchedStrings(nodes []string) (found []UnmatchedString) {
 	return found
 }
 
+// UnreadStrings finds the facts with a string that no rule mentions, although a premise compares its column with a
+// string that is one typo away. If nothing has that string, [Program.UnmatchedStrings] reports the premise instead.
+func (p *Program) UnreadStrings(nodes []string) (found []Mismatch) {
+	mentioned, tested := map[string]bool{}, map[[2]int][]string{}
+	mention := func(t Term) { mentioned[t.Value.Text()] = mentioned[t.Value.Text()] || t.Kind == Constant }
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		for _, t := range r.Head.terms() {
+			mention(t)
+		}
+		for _, l := range r.Body {
+			for _, t := range l.terms() {
+				mention(t)
+			}
+			for column, t := range l.Atom.Args {
+				required, excluded := r.comparedStrings(t)
+				for _, v := range slices.Concat(required, excluded) {
+					key := [2]int{int(l.Atom.Relation), column}
+					tested[key] = append(tested[key], v.Text())
+				}
+			}
+		}
+	}
+	flows := newFlows(p, nodes)
+	for f := range p.AllFacts() {
+		for column, v := range f.Args {
+			similar := tested[[2]int{int(f.Relation), column}]
+			if similar == nil || column == 0 || mentioned[v.Text()] || slices.Contains(nodes, v.Text()) {
+				continue
+			}
+			mentioned[v.Text()] = true // one warning is enough
+			meant := nearest.Typo(v.Text(), similar)
+			if meant == "" {
+				continue
+			}
+			if held := flows.strings(f.Relation, column); held == nil || held.strings[meant] {
+				text := fmt.Sprintf("no rule reads %v in column %d of %s", v, column+1, p.SourceName(f.Relation))
+				found = append(found, Mismatch{Pos: f.Pos, Relation: f.Relation, Text: text, Meant: meant})
+			}
+		}
+	}
+	return found
+}
+
 // comparedStrings returns the strings that a term must equal, and those that it must differ from.
 func (r *Rule) comparedStrings(t Term) (required, excluded []Value) {
 	if v, fixed := r.Fixed(t); fixed && v.Type() == Text {

@@ -38,7 +38,7 @@ type Problem struct {
 	Effort   int
 	Observer Observer
 
-	caps      prove.Caps // the user's; see [ProveSmaller]
+	caps      prove.Caps // the user's; see [ProofProblem]
 	listing   *listing   // see [Given]
 	listOnly  bool       // see [List]
 	fallsBack bool       // see [Verify]
@@ -48,7 +48,8 @@ type Problem struct {
 	leastRounds    int  // for which a run is followed before it counts as stuck; see [scheduler.misjudged]
 }
 
-func (p Problem) open() bool { return p.OpenEOT || p.OpenEFF }
+// IsOpen reports whether a bound is left to Molly.
+func (p Problem) IsOpen() bool { return p.OpenEOT || p.OpenEFF }
 
 // Open returns the problem that some settings define for a program, or nil if both bounds are set. It
 // fails like [dedalus.Program.Setting].
@@ -106,6 +107,11 @@ type Options struct {
 	// Stored, if set, replaces the searches for the properties that it covers.
 	Stored *Stored
 
+	// Proof, if set, selects the plan of molly prove, with these options for its attempt. The problem must be from
+	// [ProofProblem]. OnlyAsWritten then omits the smaller instances, and Modest the dead rules.
+	Proof         *prove.Options
+	OnlyAsWritten bool
+
 	plan plan // replaces the default; see [Options.searches]
 }
 
@@ -123,8 +129,8 @@ type Answer struct {
 	RecoveryUnfinished bool
 	Growing            []string // see [prove.Result]
 	// OutOfReach lists the rules that cannot fire under the largest certified bounds, although neither a constant
-	// nor the failure model disables them. Those that a random run has fired come first. After a proof, it has
-	// the result of [DeadRules].
+	// nor the failure model disables them. Those that a random run has fired come first. After a proof, package doubt
+	// sets it to the rules that never fire.
 	OutOfReach []*datalog.Rule
 	// SuggestedEffort is a larger effort, or 0 if none could improve the answer.
 	SuggestedEffort int
@@ -153,6 +159,16 @@ type Answer struct {
 	// Effort and Elapsed are the allowed effort and the wall-clock time.
 	Effort  int
 	Elapsed time.Duration
+
+	// With [Options.Proof], Attempt replaces the verdict and the theorems. If it has failed, Instances can have the
+	// theorems about smaller instances.
+	Attempt   *prove.Result
+	Instances *Answer
+	// Warnings is nil until package doubt has settled the answer. It then has all that no comment ignores.
+	Warnings dedalus.Diagnostics
+
+	seeksDeadRules bool       // see DeadRulesWork
+	proofWork      meter.Work // likewise
 
 	spent       meter.Work // by Decide
 	graded      evidence

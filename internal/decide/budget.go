@@ -69,14 +69,8 @@ func workOf(effort int) meter.Work {
 	return meter.Work(min(cmp.Or(effort, DefaultEffort), MaxEffort)) * meter.Second
 }
 
-// WarningsWork returns the work for the warnings about a pass with some effort.
+// WarningsWork returns the work for the warnings about a pass that only a complete search can show.
 func WarningsWork(effort int) meter.Work { return workOf(effort) / warningsPart }
-
-// WarningsWork is like the function of that name, but stays within the work that the searches have left.
-func (a *Answer) WarningsWork() meter.Work {
-	b := budget{effort: workOf(a.Effort), spent: a.spent}
-	return min(WarningsWork(a.Effort), b.left())
-}
 
 // OneMoreNodeWork returns the work for the search with one more node that follows a pass.
 func (a *Answer) OneMoreNodeWork() meter.Work { return workOf(a.Effort) / sparePart }

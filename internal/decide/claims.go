@@ -63,7 +63,7 @@ func (s *scheduler) unreachedClaims() (names []string) {
 		for _, q := range s.known.largest().PropertiesWith(verify.StatusUnreached) {
 			names = append(names, q.Name)
 		}
-	case s.problem.open() && (b == noBasis || b == byUnresolved):
+	case s.problem.IsOpen() && (b == noBasis || b == byUnresolved):
 		for _, q := range s.problem.Program.Claims() {
 			names = append(names, q.Name)
 		}

@@ -12,9 +12,14 @@ import (
 )
 
 // Decide finds a counterexample, proves that there is none, or certifies the given bounds or the
-// largest ones that it can. If the context ends, it returns the best answer so far.
+// largest ones that it can. If the context ends, it returns the best answer so far. That is no pass
+// before package doubt has settled it.
 func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	p.Observer = nil // the copies of the problem belong to other searches
+	if o.Proof != nil {
+		a, err := onlyProve(ctx, p, o)
+		return withheld(a), err
+	}
 	if o.EffortIfLarge > 0 && p.isLarge(ctx) {
 		runs := OnlyRuns(o.EffortIfLarge)
 		runs.Observer, runs.Stored = o.Observer, o.Stored
@@ -22,11 +27,12 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	}
 	o.Modest = o.Modest || o.Prompt
 	o.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
-	return decideWithin(ctx, p, o, workOf(o.Effort))
+	a, err := decideWithin(ctx, p, o, workOf(o.Effort))
+	return withheld(a), err
 }
 
 func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*Answer, error) {
-	if err := p.Outcomes.Check(p.Program); err != nil && p.open() {
+	if err := p.Outcomes.Check(p.Program); err != nil && p.IsOpen() {
 		return nil, err
 	}
 	for s := newScheduler(p); ; {
@@ -88,7 +94,7 @@ func (c *conclusion) starved() bool {
 		return errors.Is(c.known.limit, meter.ErrExhausted)
 	}
 	canPass := !c.known.refuted && !c.known.exempts && c.known.narrowed == everything
-	usedUp := c.problem.open() && c.budget.exact+c.budget.sampled > c.budget.turnsWork()
+	usedUp := c.problem.IsOpen() && c.budget.exact+c.budget.sampled > c.budget.turnsWork()
 	return usedUp && canPass && !c.known.decided() && c.known.simulated == nil
 }
 
@@ -119,7 +125,7 @@ func (c *conclusion) answer(effort int) *Answer {
 	a.Simulated = known.sampled()
 	a.Bound = c.problem.bound[a.Verdict]
 	a.Elapsed, a.spent = time.Since(c.turns.start), c.budget.spent
-	if !c.problem.open() {
+	if !c.problem.IsOpen() {
 		a.Simulated.Elapsed = a.Elapsed
 	}
 	a.graded = known.evidence

@@ -54,7 +54,7 @@ type deepening struct {
 // newDeepening returns a search at the first depth.
 func newDeepening(problem *setup, known *findings, status *status) *deepening {
 	d := &deepening{problem: problem, known: known, status: status}
-	if problem.open() {
+	if problem.IsOpen() {
 		d.horizon, d.slack = problem.firstDepth()
 		d.setLastHorizon(DefaultEffort)
 	}

@@ -25,7 +25,7 @@ func traitsOf(p Problem) traits {
 	kinds := implies.For(p.Program, p.Nodes)
 	t := traits{eventual: !kinds.LaterEOT(), within: longestBound(p.Program), everyEFF: !kinds.LaterEFF()}
 	t.named = max(lastNamed(p.Program), p.Spec.CrashUntil)
-	if p.open() {
+	if p.IsOpen() {
 		t.reach = min(clock.ReachWithMilestones(p.Program), dedalus.LargestEOT/8)
 	}
 	return t

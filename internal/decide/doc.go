@@ -1,5 +1,5 @@
 // Package decide answers a verification problem, with given or open bounds. Every command and front end
-// gets its verdict from [Decide].
+// gets its verdict from [Decide], and its pass from package doubt.
 //
 // # The problem
 //

@@ -66,3 +66,5 @@ func Lister(p Problem) func(ctx context.Context, eot int) (*datalog.Program, err
 		return s.forRuns(ctx, s.boundsAt(eot, 0), nil)
 	}
 }
+
+var ProveSmaller = proveSmaller

@@ -8,6 +8,9 @@ import (
 	"molly/verify"
 )
 
+// furtherEffort limits the search for the doubts about a proof of [Further].
+const furtherEffort = 2
+
 // Further looks beyond the bounds of a certified problem, with about a second of work or the given work
 // if that is more. The verdict is an unminimized counterexample, the largest certified one, or nil.
 func Further(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
@@ -25,7 +28,9 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 		d.horizon = s.problem.nextHorizon(given.EOT)
 	}
 	d.setLastHorizon(DefaultEffort)
-	return s.probeBriefly(ctx, max(work, meter.Second))
+	a, err := s.probeBriefly(ctx, max(work, meter.Second))
+	a.Effort = furtherEffort
+	return withheld(a), err
 }
 
 // Briefly is like [Further] for a problem with open bounds. It takes about the given work in all.

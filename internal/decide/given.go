@@ -60,7 +60,7 @@ func SamplesPastLimits(o verify.Options) bool {
 	return o.Strategy == verify.Auto && o.MaxExecutions == 0
 }
 
-func (s *setup) drawsRuns() bool { return s.open() || s.fallsBack || SamplesPastLimits(s.Options) }
+func (s *setup) drawsRuns() bool { return s.IsOpen() || s.fallsBack || SamplesPastLimits(s.Options) }
 
 // searchGiven runs the exact search under given bounds. It has no limit, unless a run finds a violation
 // first. It must then find its own before it is overdue.

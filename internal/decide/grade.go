@@ -174,5 +174,5 @@ func (a *Answer) qualify() {
 	b, why := grade(a.Asked, a.graded)
 	a.Verdict.Insufficient = why.text
 	// A witness of each claim is a complete answer, whatever the bounds.
-	a.Verdict.Unproved = b == byBounds && a.Asked.open() && !a.Verdict.OnlyClaims
+	a.Verdict.Unproved = b == byBounds && a.Asked.IsOpen() && !a.Verdict.OnlyClaims
 }

@@ -90,7 +90,7 @@ func (f *findings) confirmFinding(ctx context.Context, found guided.Finding, wai
 		return nil, err
 	}
 	run.violated = violated
-	run.final = final || fatal(err) || !f.problem.open()
+	run.final = final || fatal(err) || !f.problem.IsOpen()
 	later, err := f.pursue(ctx, run)
 	if later.Clears > 0 && f.problem.OpenEOT {
 		waitLonger(later.Clears - found.EOT)

@@ -44,7 +44,7 @@ func (i *Interim) Refutes() bool {
 }
 
 // Open reports whether the search chooses a bound.
-func (i *Interim) Open() bool { return i.known.Asked.open() }
+func (i *Interim) Open() bool { return i.known.Asked.IsOpen() }
 
 // Answer returns the answer of a search that a limit has ended in this state. It is never a pass.
 //
@@ -186,14 +186,14 @@ func (s *status) interim() *Interim {
 		keep(known.violations[certain], lasting)
 	case s.given.predicted != nil:
 		keep(s.given.predicted, predicted)
-	case known.violations != nil && known.proof == nil && problem.open():
+	case known.violations != nil && known.proof == nil && problem.IsOpen():
 		keep(known.violations[0], mayClear)
 	case known.passes():
 		use(known.largest())
 	case s.given.partial.Evaluated > 0:
 		a.Verdict.Partial = new(s.given.partial)
 	}
-	if problem.open() {
+	if problem.IsOpen() {
 		a.coverage.Results = known.interimResults()
 		a.obstacles.Proof = known.unfinishedProof()
 	}

@@ -50,7 +50,7 @@ type Run struct {
 // The bounds admit the faults even with an error. That is an *UndecidedError if a limit ends the run.
 func Judge(ctx context.Context, p Problem, r Run) (shown Run, fails bool, err error) {
 	violated, final, err := p.endOf(ctx, r)
-	if err != nil || final || !p.open() || (violated && !p.OpenEOT) {
+	if err != nil || final || !p.IsOpen() || (violated && !p.OpenEOT) {
 		return r, violated, err
 	}
 	j := &judgment{problem: p, run: r, budget: meter.NewBudget(judgeWork)}

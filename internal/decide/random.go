@@ -78,7 +78,7 @@ func (r *simulation) horizon(turn int) int {
 
 // bounds returns the failure model of a turn, and the time after which its runs are left alone.
 func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
-	if !r.problem.open() {
+	if !r.problem.IsOpen() {
 		return r.problem.Spec, r.problem.Spec.EOT
 	}
 	horizon := r.horizon(turn)
@@ -117,7 +117,7 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 		return nil
 	}
 	// Under given bounds, there is no longer run.
-	found := &violation{spec: spec, faults: slices.Clone(run.Faults), final: run.Final || !r.problem.open()}
+	found := &violation{spec: spec, faults: slices.Clone(run.Faults), final: run.Final || !r.problem.IsOpen()}
 	later, err := r.known.pursue(ctx, found)
 	switch {
 	case err != nil:

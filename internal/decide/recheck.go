@@ -114,7 +114,7 @@ func (s *setup) boundsLike(other failure.Spec) failure.Spec {
 
 // checkLemmas checks the lemmas as if they came from a certificate for the new version.
 func (h History) checkLemmas(ctx context.Context, p Problem) (result string, holds bool) {
-	if !p.open() {
+	if !p.IsOpen() {
 		return "", false
 	}
 	ctx, cancel := meter.WithLimit(ctx, recheckWork)

@@ -1,8 +1,6 @@
 package decide
 
 import (
-	"context"
-
 	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	progress "molly/internal/proof/trusted/limit"
@@ -31,28 +29,6 @@ func (r RecoverySearch) work(effort meter.Work) meter.Work {
 		return 0
 	}
 	return effort
-}
-
-// ProveWithoutRecovery is [Prove] for a caller that ignores the recovery time, which can thus be
-// [prove.UnknownRecovery].
-//
-// Under a cap it runs the whole search, because that for the recovery time can find a counterexample beyond the cap.
-func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
-	var work meter.Work
-	proving, cancel := context.WithCancel(meter.Counting(ctx, &work))
-	defer cancel()
-	report := o.Progress
-	o.Eventually = true
-	o.Progress = func(step prove.Progress) {
-		if step.Proved && len(o.Caps) == 0 {
-			cancel()
-		} else if report != nil {
-			report(step)
-		}
-	}
-	r, err := prove.Prove(proving, p, o)
-	minimizeWitnesses(ctx, p, r, work)
-	return r, err
 }
 
 // LacksSettle reports whether only late crashes keep lemmas from attempting the progress of a program.

@@ -16,7 +16,7 @@ import (
 // the number of rounds that show this, and otherwise 0.
 func (s *scheduler) misjudged(ctx context.Context, v *verify.Verdict) (rounds int) {
 	refuted := v != nil && v.Kind == verify.Counterexample
-	if !refuted || !s.problem.open() || s.known.lasts == 0 || s.known.repeats || s.known.loops {
+	if !refuted || !s.problem.IsOpen() || s.known.lasts == 0 || s.known.repeats || s.known.loops {
 		return 0
 	}
 	subject, err := s.problem.subject(Run{Spec: v.Spec, Faults: v.Findings[0].Scenario})

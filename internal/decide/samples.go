@@ -152,7 +152,7 @@ func (x *samples) addValues(l *eval.Lineage, f eval.Firing) {
 // replayGuidedRuns adds the examples of the guided runs, whose engine keeps no lineage, to the samples of
 // an answer that cites them.
 func (s *scheduler) replayGuidedRuns(ctx context.Context) {
-	if s.guide.runs == nil || !s.problem.open() || s.known.decided() || s.known.simulated != nil {
+	if s.guide.runs == nil || !s.problem.IsOpen() || s.known.decided() || s.known.simulated != nil {
 		return
 	}
 	// The witnesses and the rest of the coverage need some of the work that is left.

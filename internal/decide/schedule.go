@@ -107,7 +107,7 @@ func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
 	s.active[e.name] = false
 	s.status.report()
 	// The counterexample of a run stands once no exact search can offer a minimal one.
-	unrivaled := s.problem.open() && s.known.simulated != nil && !s.exactSearchesRun()
+	unrivaled := s.problem.IsOpen() && s.known.simulated != nil && !s.exactSearchesRun()
 	return s.known.decided() || unrivaled
 }
 
@@ -230,7 +230,7 @@ func (s *scheduler) sampling(search func(context.Context) (found bool)) func(con
 		found := search(ctx)
 		switch {
 		case !found, s.known.decided():
-		case s.problem.open():
+		case s.problem.IsOpen():
 			s.budget.turns.Lower(s.budget.effort/gracePart - s.budget.exact)
 		case s.known.limit == nil: // the exact search may continue until a timeout, which leaves no time to shrink
 			early, err := s.minimizer().simulatedVerdict(ctx)

@@ -20,7 +20,7 @@ type setup struct {
 
 func newSetup(p Problem) *setup {
 	s := &setup{Problem: p, traits: traitsOf(p), asked: p, bound: map[*verify.Verdict]*datalog.Program{}}
-	if !p.open() {
+	if !p.IsOpen() {
 		s.first = p.Spec
 		return s
 	}

@@ -35,7 +35,7 @@ func smallerOf(t *testing.T, text string, work meter.Work) *decide.Answer {
 	failed.Growing, failed.Cap, failed.SuggestedCap = []string{"next"}, "next", "next=3"
 	ctx, cancel := meter.WithLimit(t.Context(), work)
 	defer cancel()
-	a, err := decide.ProveSmaller(ctx, p.Source, failed, nil)
+	a, err := decide.ProveSmaller(ctx, decide.ProofProblem(p.Program, p.Source, failed.Options), failed, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

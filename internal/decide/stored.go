@@ -44,7 +44,7 @@ func (s *Stored) Covers(p Problem) error {
 	case s.Proof != nil:
 		_, err := s.proofOf(newSetup(p))
 		return err
-	case p.open():
+	case p.IsOpen():
 		return fmt.Errorf("the certificate covers only %v, not runs of any length", s.Bounded.Spec)
 	}
 	asked := s.Bounded.Question
@@ -67,7 +67,7 @@ func (s *Stored) proofOf(p *setup) (*prove.Result, error) {
 	certified := &prove.Result{Options: c.Options(), Invariant: &c.Invariant}
 	r := &prove.Result{Verdict: prove.Proved, Recovery: c.Recovery, Invariant: &c.Invariant}
 	r.Options = p.proofOptions(p.Program, prove.Options{Settle: p.settled, Eventually: p.OpenEOT})
-	if !p.open() { // as in check-certificate, an early EFF disables no kind of fault
+	if !p.IsOpen() { // as in check-certificate, an early EFF disables no kind of fault
 		r.Options.Spec = implies.Unbounded(withoutInputs(p.Spec))
 	}
 	covered := certified.Extent(p.Program)
@@ -79,7 +79,7 @@ func (s *Stored) proofOf(p *setup) (*prove.Result, error) {
 	// The nodes, the caps, the outcomes, the time of crashes and the recovery time remain to be compared.
 	widened, given := c, dedalus.Settings{Nodes: p.Nodes}
 	widened.Spec, widened.Settle = implies.Unbounded(r.Options.Spec), covered.Settle
-	if !p.open() {
+	if !p.IsOpen() {
 		given.EOT, given.EFF = &p.Spec.EOT, &p.Spec.EFF
 	} else if !p.OpenEOT {
 		given.EOT, given.EFF = &p.Spec.EOT, &p.first.EFF
@@ -100,7 +100,7 @@ func (s *Stored) proofOf(p *setup) (*prove.Result, error) {
 		r.Options.Spec = c.Spec
 		r.Options.Spec.EOT = 1
 	}
-	if r.ByLemmas() {
+	if r.ByLemmas() && !c.Abstraction.IgnoresParts {
 		r.ExcludedWarnings = []string{"no-header"} // the abstract system forbids such a part
 	}
 	return r, nil
@@ -140,7 +140,7 @@ func (s *Stored) exercised(ctx context.Context, p *setup, effort meter.Work) *pr
 // adoptStored records the theorem of the certificate, if there is one, and reports whether it decides the problem.
 func (s *scheduler) adoptStored(ctx context.Context) bool {
 	p := s.problem
-	if s.stored == nil || s.stored.Proof == nil || !p.open() {
+	if s.stored == nil || s.stored.Proof == nil || !p.IsOpen() {
 		return false
 	}
 	ctx, end := worktrace.Begin(ctx, "certificate")
@@ -198,5 +198,6 @@ func (s *Stored) Beyond(p Problem) *Answer {
 		return nil
 	}
 	r.Options.Settle = r.Options.Settle && s.Proof.Settle
-	return &Answer{Asked: p, Settled: r.Options.Settle, Theorems: []*Theorem{p.state(&Theorem{Proof: r})}}
+	theorems := []*Theorem{p.state(&Theorem{Proof: r})}
+	return withheld(&Answer{Asked: p, Effort: furtherEffort, Settled: r.Options.Settle, Theorems: theorems})
 }

@@ -76,7 +76,7 @@ func PartsProved(p *datalog.Program, r *prove.Result) (list []*Theorem) {
 
 // safetyOf returns the theorem about the never invariants that an attempt has proved, without its claim.
 func safetyOf(r *prove.Result) *Theorem {
-	proof := &prove.Result{Options: r.Options, Safety: r.Safety, FailureFreeRounds: r.FailureFreeRounds}
+	proof := &prove.Result{Options: r.Options, Safety: r.Safety, OnlySafety: r.OnlySafety, FailureFreeRounds: r.FailureFreeRounds}
 	t := &Theorem{Goal: Safety, Part: claim.Part{Properties: r.ProvedInvariants()}, Proof: proof}
 	t.Decided = t.among(r.Safety)
 	return t

@@ -50,7 +50,7 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 	c.known.interrupt(context.Cause(parent))
 	b, _ = grade(c.problem.asked, c.known.evidence)
 	// The coverage comes first, because listing the inputs for the verdict can use up the work that is left.
-	c.assessed = (b == byBounds || b == byUnresolved || b == noBasis) && c.problem.open() && c.turns.plan.has(coverageSearch)
+	c.assessed = (b == byBounds || b == byUnresolved || b == noBasis) && c.problem.IsOpen() && c.turns.plan.has(coverageSearch)
 	if c.assessed {
 		c.assess(ctx, b == byBounds)
 	}
@@ -59,16 +59,15 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 		c.Verdict = c.known.bounded
 	case byExact, byRandom:
 		c.Verdict, err = c.counterexample(ctx, o.Fix)
-		if err == nil && c.problem.open() && c.turns.plan.has(coverageSearch) && !o.Modest {
+		if err == nil && c.problem.IsOpen() && c.turns.plan.has(coverageSearch) && !o.Modest {
 			c.decideOthers(ctx, c.Verdict)
 		}
 	case byProof:
 		if !o.AnyWitnesses {
 			c.known.minimizeWitnesses(ctx, min(c.budget.exact, runsPart*c.budget.left()))
 		}
-		if c.turns.plan.has(coverageSearch) && !o.Modest {
-			c.OutOfReach = DeadRules(ctx, c.problem.Program, c.known.proof, *c.turns.work[wholeProof])
-		}
+		c.seeksDeadRules = c.turns.plan.has(coverageSearch) && !o.Modest
+		c.proofWork = *c.turns.work[wholeProof]
 		c.Verdict = modest
 		if modest == nil {
 			c.Verdict, err = presenting(ctx, c.proofVerdict)
@@ -150,7 +149,7 @@ func (c *conclusion) unknownVerdict(ctx context.Context) (*verify.Verdict, error
 		c.stop = obstacle.OfLimit(c.known.limit)
 	}
 	v.Reason = c.stop.Error()
-	if !c.problem.open() {
+	if !c.problem.IsOpen() {
 		v.Strategy = verify.Random
 		v.Executions = c.known.sampled().Runs
 	}

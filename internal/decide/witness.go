@@ -62,39 +62,6 @@ func (s *setup) withinBound(w *prove.Witness, recovery int) bool {
 	return true
 }
 
-// Prove is [prove.Prove] with minimized witnesses and with the dead rules.
-func Prove(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
-	var work meter.Work
-	r, err := ProveWithAnyWitnesses(meter.Counting(ctx, &work), p, o)
-	minimizeWitnesses(ctx, p, r, work)
-	return r, err
-}
-
-// ProveWithAnyWitnesses is [Prove] for a caller that does not show the witnesses.
-func ProveWithAnyWitnesses(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
-	var work meter.Work
-	r, err := proveTraced(meter.Counting(ctx, &work), p, o)
-	if r.Verdict == prove.Proved {
-		r.DeadRules = DeadRules(ctx, p, r, work)
-	}
-	return r, err
-}
-
-func proveTraced(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
-	proving, end := worktrace.Begin(ctx, string(wholeProof))
-	defer end()
-	r, err := prove.Prove(proving, p, o)
-	switch {
-	case r.Verdict == prove.Proved:
-		worktrace.Report(proving, worktrace.Proved)
-	case r.Verdict == prove.Counterexample:
-		worktrace.Report(proving, worktrace.Refuted)
-	case err == nil:
-		worktrace.Report(proving, worktrace.GaveUp)
-	}
-	return r, err
-}
-
 // minimizeWitnesses is [minimizeWitnesses] within the given bound.
 func (f *findings) minimizeWitnesses(ctx context.Context, work meter.Work) {
 	before := slices.Clone(f.proof.Properties)

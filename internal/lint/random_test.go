@@ -14,6 +14,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/internal/spec/clause"
 	"molly/verify"
 )
 
@@ -156,7 +157,7 @@ func TestFindingsAgree(t *testing.T) {
 		has := func(code string) bool {
 			return slices.ContainsFunc(found, func(d dedalus.Diagnostic) bool { return d.Code == code })
 		}
-		bad := errorDetectors(d)
+		bad := clause.ErrorDetectors(d)
 		for i := range d.Rules {
 			r := &d.Rules[i]
 			said, late := at("unreachable", r.Pos) || (at("no-effect", r.Pos) && !e.fires[i]), at("horizon", r.Pos)
@@ -219,6 +220,10 @@ func TestFindingsAgree(t *testing.T) {
 	}
 }
 
+func premisesNonEmpty(r *datalog.Rule, holds []bool) bool {
+	return !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool { return l.Kind == datalog.Positive && !holds[l.Atom.Relation] })
+}
+
 // leaveOut returns the program without the negated premise at a source position.
 func leaveOut(t *testing.T, p *datalog.Program, at datalog.Position) *datalog.Program {
 	t.Helper()
@@ -228,8 +233,9 @@ func leaveOut(t *testing.T, p *datalog.Program, at datalog.Position) *datalog.Pr
 		for k, l := range q.Rules[i].Body {
 			if l.Kind == datalog.Negative && l.Atom.Pos == at {
 				r := q.Rules[i]
-				r.Body, _ = without(&r, k)
-				renumber(&r)
+				zero := datalog.Term{Kind: datalog.Constant, Value: datalog.Int(0)}
+				r.Body = slices.Clone(r.Body)
+				r.Body[k] = datalog.Literal{Kind: datalog.Comparison, Op: datalog.Equal, Left: zero, Right: zero}
 				q.Rules[i] = r
 				q.Strata, _ = datalog.Stratify(len(q.Relations), q.Dependencies())
 				if err := q.Check(); err != nil {

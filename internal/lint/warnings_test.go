@@ -48,10 +48,10 @@ never(N) :- out(N), now(N, 1);
 		`out(C)@next :- boot(C); seen(N, "ordr")@next :- seen(N, "ordr");`:     `did you mean "order"?`,
 		`out(C)@next :- boot(C), seen("*", "order");`:                          "write `_`",
 		`out(C)@next :- phase(C, "waiting");`:                                  "",
-		`out(C)@next :- seen(C, "orders"); seen(C, "orders")@next :- boot(C);`: "",
+		`out(C)@next :- seen(C, "orders"); seen(C, "orders")@next :- boot(C);`: `did you mean "orders"?`,
 
 		`seen(N, "x") :- localtime(N, 2); out(C)@next :- boot(C), seen("client", _);`:                     "",
-		`seen("c", "x")@1; may p(C, Y) :- seen(C, X), Y == X; p("c", "ordr")@1; out(C) :- p(C, "order");`: "",
+		`seen("c", "x")@1; may p(C, Y) :- seen(C, X), Y == X; p("c", "ordr")@1; out(C) :- p(C, "order");`: `did you mean "order"?`,
 	})
 	checkCode(t, "no-match", frame, map[string]string{
 		`out(C)@next :- phase(C, "pending");`:                                         `it can hold only "waiting"`,

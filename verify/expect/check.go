@@ -89,21 +89,24 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program) (v *verify.
 		if answer == nil {
 			return nil, found, difference, err
 		}
-		v = answer.Verdict.UnderItsBounds() // the expectation asks for no proof
+		answer.Verdict = answer.Verdict.UnderItsBounds() // the expectation asks for no proof
 	}
 	problem := decide.Given(p, verify.Options{Spec: e.Spec, Nodes: e.Nodes, Solver: solver.CDCL})
-	if v == nil {
+	if answer == nil {
 		problem.Properties = e.Verdict == Certified || (e.Verdict != Counterexample && len(p.Claims()) > 0)
 		problem.Effort = e.effort
 		problem.Earliest = len(e.Faults) == 0 && !e.allRounds
-		v, err = decide.Verify(ctx, problem)
+		answer = &decide.Answer{Asked: problem, Effort: e.effort}
+		if answer.Verdict, err = decide.Verify(ctx, problem); err != nil {
+			difference, err = tooLarge(err)
+			return nil, found, difference, err
+		}
 	}
-	if err != nil {
-		difference, err = tooLarge(err)
-		return nil, found, difference, err
-	}
+	v = answer.Verdict
 	if e.source != nil && e.Verdict == Certified {
-		doubt.Check(ctx, e.source, problem, answer, v)
+		doubt.Settle(ctx, e.source, answer)
+	} else { // such an expectation states no pass
+		v.Doubts = nil
 	}
 	if v.Kind == verify.Certified && ctx.Err() != nil { // the checks for doubts may be unfinished
 		return nil, found, "", context.Cause(ctx)

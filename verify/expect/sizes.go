@@ -106,9 +106,9 @@ func (s *sharedProof) get(ctx context.Context) *prove.Result {
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	if !s.known {
-		r, err := s.expectation.runProof(ctx, s.expectation.variant.Datalog())
-		if err == nil && r.Verdict == prove.Proved {
-			s.proof = r
+		a, err := s.expectation.runProof(ctx, s.expectation.variant.Datalog())
+		if err == nil && a.Attempt.Verdict == prove.Proved {
+			s.proof = a.Attempt
 		}
 		s.known = ctx.Err() == nil
 	}

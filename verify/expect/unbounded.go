@@ -82,35 +82,39 @@ func (l *line) recovery(e *Expectation, words []word) {
 
 // runProof accepts a proof without a recovery time, unless one is expected. If the caller or the description
 // of a mismatch uses that time, the search for it gets the effort of molly verify.
-func (e Expectation) runProof(ctx context.Context, p *datalog.Program) (*prove.Result, error) {
+func (e Expectation) runProof(ctx context.Context, p *datalog.Program) (*decide.Answer, error) {
 	o := decide.SeededBy(e.ProveOptions(), e.smaller.get(ctx))
+	o.Eventually = e.Recovery == nil
+	how := decide.Options{Proof: &o, Effort: e.effort, Modest: true, OnlyAsWritten: true, AnyWitnesses: true}
 	switch {
 	case e.Verdict == Proved && e.Recovery == nil && !e.keepsRecovery:
-		return decide.ProveWithoutRecovery(ctx, p, o)
-	case e.Recovery != nil:
-		return prove.Prove(ctx, p, o)
-	case !o.Spec.Async || len(o.Caps) > 0:
-		o.Eventually = true
-		return prove.Prove(ctx, p, o)
-	}
-	effort := meter.Work(min(cmp.Or(e.effort, decide.DefaultEffort), decide.MaxEffort))
-	budget := meter.NewBudget(math.MaxInt64)
-	ctx, cancel := budget.Limit(ctx)
-	defer cancel()
-	o.Eventually = true
-	o.Progress = func(p prove.Progress) {
-		if p.Proved {
-			budget.Lower(effort * meter.Second / 2) // a proof takes about twice its work
+		how.Recovery, how.AnyWitnesses = decide.SkipRecovery, false
+	case o.Eventually && o.Spec.Async && len(o.Caps) == 0:
+		effort := meter.Work(min(cmp.Or(e.effort, decide.DefaultEffort), decide.MaxEffort))
+		budget := meter.NewBudget(math.MaxInt64)
+		var cancel context.CancelFunc
+		ctx, cancel = budget.Limit(ctx)
+		defer cancel()
+		o.Progress = func(p prove.Progress) {
+			if p.Proved {
+				budget.Lower(effort * meter.Second / 2) // a proof takes about twice its work
+			}
 		}
 	}
-	return prove.Prove(ctx, p, o)
+	return decide.Decide(ctx, decide.ProofProblem(p, nil, o), how)
 }
 
 // prove is Check for an unbounded expectation.
 func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Result, found Outcome, difference string, err error) {
-	r, err = e.runProof(ctx, p)
+	answer, err := e.runProof(ctx, p)
+	r = answer.Attempt
 	if err == nil && e.source != nil && r.Verdict == prove.Proved {
-		doubt.CheckProof(ctx, e.source, r)
+		doubt.Settle(ctx, e.source, answer)
+		if r.Doubts != nil { // the search for them may be unfinished
+			err = context.Cause(ctx)
+		}
+	} else { // without its source, a program has no doubts
+		r.Doubts = nil
 	}
 	var detail string
 	switch {

@@ -32,6 +32,9 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 		a.Tuples = append(a.Tuples, words)
 	}
 	inv := &Invariant{State: [][]string{}, Clauses: append([][]int{}, found.Clauses...), Abstraction: a}
+	if x.ofProbe { // no one reads its lemmas, and its helpers have no names in the source
+		return inv
+	}
 	for _, form := range found.Forms {
 		inv.Labels = append(inv.Labels, []string{x.label(form)})
 	}

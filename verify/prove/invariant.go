@@ -13,7 +13,10 @@ import (
 func (s *system) export(cubes []ic3.Cube) *Invariant {
 	inv := &Invariant{
 		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.Calm) - 1,
-		Relative: s.relativeTimes, PastCrashes: s.pastCrashes, State: proofcheck.Groups(s.System), Clauses: [][]int{}, Labels: s.labeledGroups(),
+		Relative: s.relativeTimes, PastCrashes: s.pastCrashes, State: proofcheck.Groups(s.System), Clauses: [][]int{},
+	}
+	if !s.ofProbe { // as for lemmas
+		inv.Labels = s.labeledGroups()
 	}
 	inv.Ranks, inv.CapsUntilEFF = s.rankings, s.capsUntilEFF
 	if s.RanksStamps() {

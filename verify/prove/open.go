@@ -22,7 +22,14 @@ func proveWithFewestOpen(ctx context.Context, p *datalog.Program, o Options) (*R
 	attempt := o.attempt()
 	before := *attempt
 	for open := 1; open <= smaller; open++ {
-		r, err := proveProgram(ctx, p.WithOpenLimit(open), o)
+		limited := o
+		if o.Interim != nil {
+			limited.Interim = func(r *Result) {
+				r.recordOpen(open)
+				o.Interim(r)
+			}
+		}
+		r, err := proveProgram(ctx, p.WithOpenLimit(open), limited)
 		if !needsMoreOpen(r, err) {
 			r.recordOpen(open)
 			return r, err
@@ -52,7 +59,9 @@ func (r *Result) recordOpen(open int) {
 	if r.Invariant != nil {
 		r.Invariant.Open = open
 	}
-	if r.OnlyProgress != nil {
-		r.OnlyProgress.recordOpen(open)
+	for _, part := range []*Result{r.OnlySafety, r.OnlyProgress} {
+		if part != nil {
+			part.recordOpen(open)
+		}
 	}
 }

@@ -30,6 +30,9 @@ type operation struct{ called, returned int }
 // watchWarnings adds the watches. A cap hides runs in which a warning can have its scenario.
 func (x *interleaving) watchWarnings() {
 	x.keys = map[datalog.RelID]int{}
+	if x.ofProbe {
+		return
+	}
 	for _, l := range x.Program.Linearizables {
 		x.watchHistory(l)
 	}

@@ -84,6 +84,9 @@ func watchAny(id datalog.RelID, matches func([]datalog.Value) bool) interleave.W
 }
 
 func (x *watcher) watchGoals() {
+	if x.ofProbe {
+		return
+	}
 	c, atoms := circuit.New(), map[string]atom{}
 	exercised := x.exercisedWhen(c, func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
 		if x.cannotExercise(id) {

@@ -10,6 +10,8 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/syntax"
 	"molly/failure"
+	"molly/internal/decide"
+	"molly/internal/decide/doubt"
 	"molly/internal/decide/mutate"
 	"molly/internal/explain/cause"
 	"molly/internal/explain/waits"
@@ -394,14 +396,14 @@ func (s *search) verifyLonger(c *candidate, suggestion *Suggestion) (*Objection,
 	return &Objection{Postpone, "there is a counterexample under " + quiet.String()}, nil
 }
 
-// prove tries to prove a suggestion for every EOT and EFF.
+// prove tries to prove a suggestion for every EOT and EFF, and settles its doubts.
 func (s *search) prove(c *candidate, suggestion *Suggestion) error {
 	s.progress("proving", len(s.Suggestions), MaxSuggestions)
 	ctx, cancel := context.WithCancelCause(s.ctx)
 	defer cancel(nil)
 	steps, o := 0, c.limited
 	o.Spec.Inputs = nil
-	r, err := prove.Prove(ctx, c.program.Datalog(), prove.Options{
+	how := prove.Options{
 		Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts,
 		Progress: func(p prove.Progress) {
 			steps++
@@ -409,12 +411,27 @@ func (s *search) prove(c *candidate, suggestion *Suggestion) error {
 				cancel(errors.New("the proof budget is exhausted"))
 			}
 		},
+	}
+	source := c.program
+	a, err := decide.Decide(ctx, decide.ProofProblem(source.Datalog(), source, how), decide.Options{
+		Proof: &how, Effort: editEffort, Modest: true, OnlyAsWritten: true, AnyWitnesses: true,
 	})
-	if ctx.Err() == nil {
+	if r := a.Attempt; ctx.Err() == nil {
 		suggestion.Proof = r.Verdict
 		if r.Verdict == prove.Proved {
-			suggestion.Recovery = r.Recovery
+			doubt.Settle(s.ctx, source, a)
+			suggestion.Recovery, suggestion.Doubt = r.Recovery, r.Doubts.Mistake()
+			return nil
 		}
+	}
+	if err := mutate.Fatal(s.ctx, err); err != nil {
+		return err
+	}
+	bounded := verify.Options{Spec: suggestion.Certified[len(suggestion.Certified)-1], Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts}
+	bounded.Spec.Inputs = nil
+	v, err := doubt.Verify(s.ctx, source, decide.Given(source.Datalog(), bounded))
+	if v != nil {
+		suggestion.Doubt = v.Doubts.Mistake()
 	}
 	return mutate.Fatal(s.ctx, err)
 }

@@ -108,6 +108,8 @@ type Suggestion struct {
 	// the runs that [Result.InputRuns] counts.
 	Messages      int
 	InputMessages int
+	// Doubt is set if it keeps the edited spec from passing.
+	Doubt *verify.Doubt
 	// Objection is set if the edit is rejected; see [Guard].
 	Objection *Objection
 }

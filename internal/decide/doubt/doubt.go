@@ -1,167 +1,130 @@
-// Package doubt decides whether a result without a violation can be trusted.
+// Package doubt decides whether a result without a violation is a pass.
 //
 // A search answers for the spec as it is written. After a slip such as a misspelled relation, that spec often has
 // no violation because part of the protocol never runs. So each warning that can hide a violation makes the result
 // inconclusive, and so does a vacuous invariant. The table of codes in package dedalus classifies the warnings, and a
 // lint:ignore comment states that the spec is meant as written.
 //
-// Every command and front end calls [Check] or [CheckProof] before it states a pass. One that has no search of all
-// runs uses only the warnings that need no evaluation.
+// Each answer of package decide has the doubt [verify.Pending], which only [Settle] removes. So every pass comes from
+// there, and its doubts were sought under the faults, caps and run length of that very answer. A command without a
+// search of all runs uses only the warnings that need no evaluation.
 package doubt
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"molly/dedalus"
-	"molly/dedalus/datalog"
-	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/warn"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
-// Check sets the doubts of a verdict, and adds the warnings that need searches of their own. answer is nil if the
-// user has given the bounds. runs is from [decide.Given], and has the bounds of the verdict.
-func Check(ctx context.Context, source *dedalus.Program, runs decide.Problem, answer *decide.Answer, v *verify.Verdict) {
-	v.Warnings = slices.Clone(v.Warnings)
-	if answer != nil && (answer.Asked.OpenEOT || answer.WholeProof() != nil) { // a longer run may reach the node
-		v.Warnings = slices.DeleteFunc(v.Warnings, func(w verify.Warning) bool { return w.Code == "silent-node" })
+// Decide is [decide.Decide] followed by [Settle].
+func Decide(ctx context.Context, source *dedalus.Program, p decide.Problem, o decide.Options) (*decide.Answer, error) {
+	a, err := decide.Decide(ctx, p, o)
+	if a != nil {
+		Settle(ctx, source, a)
 	}
+	return a, err
+}
+
+// Verify is [decide.Verify] followed by [Settle].
+func Verify(ctx context.Context, source *dedalus.Program, p decide.Problem) (*verify.Verdict, error) {
+	v, err := decide.Verify(ctx, p)
+	if v != nil {
+		Settle(ctx, source, &decide.Answer{Asked: p, Verdict: v, Effort: p.Effort})
+	}
+	return v, err
+}
+
+// Settle sets the doubts of the verdict and of the proof of an answer, and adds the warnings that need searches of their
+// own. The program of the answer is that of the source, but may have fewer invariants or shifted facts. Under given
+// bounds, its problem must be from [decide.Given].
+func Settle(ctx context.Context, source *dedalus.Program, a *decide.Answer) {
+	v, proof := a.Verdict, cmp.Or(a.Attempt, a.WholeProof())
+	isRefuted := (v != nil && v.Kind == verify.Counterexample) || (proof != nil && proof.Verdict == prove.Counterexample)
 	// An unfinished search without bounds can still have proofs of some invariants.
-	if v.Kind == verify.Counterexample || (v.Kind != verify.Certified && answer == nil) {
+	if a.Warnings != nil || isRefuted || (!a.Asked.IsOpen() && v.Kind != verify.Certified) {
 		return
 	}
-	c := &passChecks{runs: runs, written: source, source: source.Datalog(), answer: answer, strategy: runs.Strategy, effort: runs.Effort}
-	if v.Strategy == verify.Classes { // the symbolic search has lost the race
-		c.strategy = v.Strategy
+	static, found := staticWarnings(ctx, source, a), search(ctx, source, a, proof)
+	a.Warnings = append(dedalus.Diagnostics{}, source.Unignored(static)...)
+	for _, w := range found {
+		a.Warnings = append(a.Warnings, source.Unignored(dedalus.Diagnostics{w.Diagnostic(source)})...)
 	}
-	bounds := Bounds{Spec: runs.Spec, Nodes: runs.Nodes, Matter: true}
-	if answer != nil {
-		c.strategy, c.effort, c.proof = verify.Symbolic, answer.Effort, answer.WholeProof()
-		bounds.Open, bounds.Matter = &answer.Asked, c.proof == nil && v.Kind == verify.Certified
+	doubts := verify.DoubtsIn(source, a.Warnings)
+	if proof != nil {
+		proof.Doubts = slices.Concat(doubts, vacuityOfProof(source, a.Asked.Program, proof))
 	}
-	c.program = withInputs(ctx, runs, answer)
-	warnings := Static(ctx, bind(source, bounds, c.program), bounds)
-	if c.proof != nil {
-		c.runs = shortRuns(ctx, source, c.options(), c.proof)
-	}
-	if v.Kind == verify.Certified {
-		v.Warnings = merged(v.Warnings, c.run(ctx))
-	}
-	v.Doubts = doubts(source, warnings, v.Warnings)
-	if v.Kind == verify.Certified {
-		v.Doubts = append(v.Doubts, vacuityOfVerdict(source, v)...)
-	}
-}
-
-// CheckProof sets the doubts of a result of prove, and returns all warnings about it.
-func CheckProof(ctx context.Context, source *dedalus.Program, r *prove.Result) (warnings dedalus.Diagnostics) {
-	if r.Verdict == prove.Counterexample {
-		return nil
-	}
-	o := verify.Options{Spec: r.Options.Spec, Nodes: r.Options.Nodes, Outcomes: r.Options.Outcomes, MaxFacts: r.Options.MaxFacts}
-	c := &passChecks{runs: shortRuns(ctx, source, o, r), written: source, source: source.Datalog(), proof: r}
-	open := decide.Problem{Program: c.source, Options: o, OpenEOT: true, OpenEFF: true}
-	bounds := Bounds{Spec: c.runs.Spec, Nodes: o.Nodes, Open: &open}
-	c.program = forRuns(ctx, c.runs)
-	warnings = Static(ctx, bind(source, bounds, c.program), bounds)
-	if r.Verdict == prove.Proved {
-		for _, w := range c.run(ctx) {
-			warnings = append(warnings, w.Diagnostic(source))
+	if v != nil {
+		v.Warnings, v.Doubts = found, doubts
+		if v.Kind == verify.Certified {
+			v.Doubts = slices.Concat(doubts, vacuityOfVerdict(source, a.Asked.Program, v))
 		}
 	}
-	r.Doubts = verify.DoubtsIn(source, warnings)
-	if r.Verdict == prove.Proved {
-		r.Doubts = append(r.Doubts, vacuityOfProof(source, r)...)
-	}
-	return source.Unignored(warnings)
 }
 
-// BeforeSweep returns the warnings that need searches, for a command that states passes under many bounds as it
-// finds them. As for a proof, it searches short runs.
-func BeforeSweep(ctx context.Context, source *dedalus.Program, o verify.Options) []verify.Warning {
-	c := &passChecks{runs: shortRuns(ctx, source, o, nil), written: source, source: source.Datalog()}
-	c.program = forRuns(ctx, c.runs)
-	return append(c.misdirected(ctx, decide.WarningsWork(decide.DefaultEffort)/samplingPart), c.run(ctx)...)
+// search returns the warnings that depend on the runs that an answer covers. The proof may be nil, or unfinished.
+func search(ctx context.Context, source *dedalus.Program, a *decide.Answer, proof *prove.Result) []verify.Warning {
+	v := cmp.Or(a.Verdict, &verify.Verdict{})
+	known := slices.Clone(v.Warnings)
+	if a.Asked.OpenEOT || proof != nil { // a longer run may reach the node
+		known = slices.DeleteFunc(known, func(w verify.Warning) bool { return w.Code == "silent-node" })
+	}
+	runs := warn.Runs{Source: source, Program: a.Asked.Program, Options: a.Asked.Options}
+	runs.Work, runs.DeadRules = a.DeadRulesWork()
+	switch {
+	case proof != nil && proof.Verdict == prove.Proved:
+		runs.Proof = proof
+	case proof != nil && proof.Safety != nil:
+		runs.Program, _ = runs.Program.Select(decide.NeverNames(runs.Program)...) // the names are its own
+		runs.Proof, runs.DeadRules = cmp.Or(proof.OnlySafety, proof), false
+	case v.Kind == verify.Certified:
+		bounded := a.Bounded()
+		runs.Options = bounded.Options
+		runs.World = func(ctx context.Context) (*verify.World, error) { return decide.SearchWorld(ctx, bounded) }
+	default:
+		return known
+	}
+	limited, cancel := a.LimitDoubts(ctx)
+	defer cancel()
+	r := warn.Search(limited, runs, decide.WarningsWork(a.Effort))
+	if runs.Proof != nil && runs.DeadRules {
+		a.OutOfReach, proof.DeadRules = r.DeadRules, r.DeadRules
+	}
+	unfinished := r.Warning(func(limit error) string { return "to search longer, " + a.Remedy(limit) })
+	for i := range unfinished {
+		unfinished[i].Harmless = v.Unproved // there is no pass to withhold
+	}
+	found := slices.DeleteFunc(r.Warnings, func(w verify.Warning) bool {
+		return slices.ContainsFunc(known, func(k verify.Warning) bool { return w.Code == "no-node" && k.Code == w.Code && k.Pos == w.Pos })
+	})
+	return slices.Concat(known, found, unfinished)
 }
 
-// AfterSweep returns the vacuous invariants under the largest bounds that a sweep has certified. Its searches show
-// only that some invariant is exercised.
-func AfterSweep(ctx context.Context, source *dedalus.Program, o verify.Options) (verify.Doubts, error) {
-	if len(source.Datalog().Invariants()) < 2 {
-		return nil, nil
-	}
-	o.Spec.Inputs, o.Properties = nil, true
-	v, err := decide.Verify(ctx, decide.Given(source.Datalog(), o))
-	if err != nil {
-		return nil, err
-	}
-	list := vacuityOfVerdict(source, v)
-	for i := range list { // other cells of a grid can exercise the invariant, and even violate it
-		list[i].Message += " under " + o.Spec.String()
-	}
-	return list, nil
-}
+// previewWork limits [Preview].
+const previewWork = meter.Second / 2
 
-func doubts(source *dedalus.Program, static dedalus.Diagnostics, evaluated []verify.Warning) verify.Doubts {
-	for _, w := range evaluated {
-		static = append(static, w.Diagnostic(source))
-	}
-	return verify.DoubtsIn(source, static)
-}
-
-// merged adds the warnings of further searches, except about a message that already has one.
-func merged(known, found []verify.Warning) []verify.Warning {
-	return append(known, slices.DeleteFunc(found, func(w verify.Warning) bool {
-		return w.Code == "no-node" && slices.ContainsFunc(known, func(k verify.Warning) bool {
-			return k.Code == w.Code && k.Pos == w.Pos
-		})
-	})...)
-}
-
-// withInputs returns the program as the search has prepared it.
-func withInputs(ctx context.Context, runs decide.Problem, answer *decide.Answer) *datalog.Program {
-	if answer != nil && answer.Bound != nil {
-		return answer.Bound
-	}
-	if listed, err := decide.Listed(ctx, runs); err == nil {
-		return listed.Program
-	}
-	return forRuns(ctx, runs)
-}
-
-// forRuns rewrites a program for its faults, and lists its inputs if that is cheap.
-func forRuns(ctx context.Context, runs decide.Problem) *datalog.Program {
-	p, err := runs.Program.ForRuns(ctx, runs.Nodes, runs.Spec, nil)
-	if err != nil {
-		return runs.Program // the search has accepted this failure model, so a limit has ended the listing
-	}
-	return p
-}
-
-// shortRuns returns the bounded problem in which the warnings about a proof are sought. It has the bounds of the
-// directive, or else short runs that leave time to recover. The proof may be nil.
-func shortRuns(ctx context.Context, source *dedalus.Program, o verify.Options, proof *prove.Result) decide.Problem {
-	o.Spec = proofBounds(ctx, source, o, proof)
+// Preview returns the warnings that a brief search finds under some bounds. It suits a command that prints results for
+// smaller bounds before it can settle their doubts.
+func Preview(ctx context.Context, source *dedalus.Program, o verify.Options) []verify.Warning {
+	ctx, cancel := meter.WithLimit(ctx, previewWork)
+	defer cancel()
 	o.Spec.Inputs = nil
-	p := source.Datalog()
-	if proof != nil && proof.Invariant != nil && len(proof.Options.Caps) == 0 {
-		p = p.WithOpenLimit(proof.Invariant.Open) // no run exceeds it, and the searches are far cheaper
+	bounded := decide.Given(source.Datalog(), o)
+	w, err := decide.SearchWorld(ctx, bounded)
+	if err != nil {
+		return nil
 	}
-	return decide.Given(p, o)
-}
-
-func proofBounds(ctx context.Context, source *dedalus.Program, o verify.Options, proof *prove.Result) failure.Spec {
-	spec := o.Spec
-	spec.EOT, spec.EFF = source.Settings().Bounds()
-	if spec.EOT > 0 {
-		return spec
+	facts, err := w.Owing(ctx, false)
+	if err != nil {
+		return nil
 	}
-	spec.EFF = decide.ShortHorizon(ctx, decide.Problem{Program: source.Datalog(), Options: o})
-	spec.EOT = 2 * spec.EFF
-	if proof != nil && proof.Verdict == prove.Proved && proof.Recovery != prove.UnknownRecovery {
-		spec.EOT = spec.EFF + proof.Recovery + 1
-	}
-	return spec
+	runs := warn.Runs{Source: source, Program: bounded.Program, Options: bounded.Options}
+	runs.World = func(context.Context) (*verify.World, error) { return w, nil }
+	return append(facts.Warnings, warn.Search(ctx, runs, previewWork).Warnings...)
 }

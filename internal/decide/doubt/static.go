@@ -1,6 +1,7 @@
 package doubt
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -62,6 +63,30 @@ func settingOf(p *dedalus.Program, spec failure.Spec, nodes []string) dedalus.Se
 	spec.Inputs = p.Datalog().Choices()
 	inferred := p.Settings().Nodes == nil && slices.Equal(nodes, p.Datalog().Places())
 	return dedalus.Setting{Spec: spec, Nodes: nodes, Inferred: inferred}
+}
+
+// staticWarnings is [Static] for an answer.
+func staticWarnings(ctx context.Context, source *dedalus.Program, a *decide.Answer) dedalus.Diagnostics {
+	p, prepared := a.Asked, a.Bound
+	b := Bounds{Spec: p.Spec, Nodes: p.Nodes, Matter: true}
+	switch {
+	case !p.IsOpen():
+		if listed, err := decide.Listed(ctx, p); err == nil {
+			prepared = listed.Program
+		}
+	case a.Verdict != nil:
+		b.Spec, b.Open, b.Matter = a.RunBounds(), &p, a.WholeProof() == nil && a.Verdict.Kind == verify.Certified
+	default: // a proof has no bounds, but the rules for its faults need some
+		b.Spec.EFF = decide.ShortHorizon(ctx, p)
+		b.Spec.EOT, b.Open, b.Matter = 2*b.Spec.EFF, &p, false
+	}
+	if prepared == nil {
+		b.Spec.Inputs = nil
+		// The search has accepted this failure model, so only a limit can end the listing.
+		listed, _ := p.Program.ForRuns(ctx, b.Nodes, b.Spec, nil)
+		prepared = cmp.Or(listed, p.Program)
+	}
+	return Static(ctx, bind(source, b, prepared), b)
 }
 
 // bind returns the source with the rules and inputs of a search.

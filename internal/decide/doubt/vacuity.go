@@ -6,7 +6,6 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
-	"molly/internal/decide"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -17,31 +16,23 @@ type vacuous struct {
 	cause            datalog.Position // the premise that is to blame, if that is known
 }
 
-// Vacuity returns the doubts about the vacuous invariants of an answer without a violation, except the named ones.
-func Vacuity(source *dedalus.Program, answer *decide.Answer, except []string) verify.Doubts {
-	if proof := answer.WholeProof(); proof != nil {
-		return vacuityOfProof(source, proof, except...)
-	}
-	return vacuityOfVerdict(source, answer.Verdict, except...)
-}
-
-func vacuityOfVerdict(source *dedalus.Program, v *verify.Verdict, except ...string) verify.Doubts {
+func vacuityOfVerdict(source *dedalus.Program, p *datalog.Program, v *verify.Verdict) verify.Doubts {
 	var list []vacuous
 	for _, q := range v.PropertiesWith(verify.StatusVacuous) {
 		list = append(list, vacuous{q.Property, q.ReasonPos})
 	}
 	if v.Vacuous && list == nil { // the verdict does not list its invariants
-		for _, q := range source.Datalog().Invariants() {
+		for _, q := range p.Invariants() {
 			list = append(list, vacuous{Property: q})
 		}
 	}
 	if v.Vacuous && list == nil {
 		list = []vacuous{{}}
 	}
-	return vacuity(source, list, except)
+	return vacuity(source, p, list)
 }
 
-func vacuityOfProof(source *dedalus.Program, r *prove.Result, except ...string) verify.Doubts {
+func vacuityOfProof(source *dedalus.Program, p *datalog.Program, r *prove.Result) verify.Doubts {
 	var list []vacuous
 	for _, q := range r.Properties {
 		if q.Kind == datalog.SometimesProperty || !slices.Contains(r.Vacuous(), q.Name) {
@@ -53,19 +44,14 @@ func vacuityOfProof(source *dedalus.Program, r *prove.Result, except ...string) 
 		}
 		list = append(list, found)
 	}
-	return vacuity(source, list, except)
+	return vacuity(source, p, list)
 }
 
 // vacuity returns a doubt for each invariant that no comment accepts. The doubt is at the invariant, because the
 // searches differ in the premise that they blame. A comment is also valid where lint gives its warning.
-func vacuity(source *dedalus.Program, list []vacuous, except []string) verify.Doubts {
-	p := source.Datalog()
+func vacuity(source *dedalus.Program, p *datalog.Program, list []vacuous) verify.Doubts {
 	var warnings dedalus.Diagnostics
 	for _, q := range list {
-		// A rule without a name can derive a selected one too, so the selection keeps it.
-		if names := source.Selected(); slices.Contains(except, q.Name) || (len(names) > 0 && !slices.Contains(names, q.Name)) {
-			continue
-		}
 		w := verify.Warning{Code: verify.CodeVacuous, Pos: q.Pos, Text: fmt.Sprintf("the invariant %q is vacuous", q.Name)}
 		if !q.Pos.IsValid() {
 			w.Text = "the default invariant is vacuous"

@@ -49,7 +49,7 @@ type Options struct {
 	rowWork     meter.Work      // likewise
 }
 
-// After returns options that reuse the pass with which the bounds of the own model were chosen,
+// After returns options that reuse the settled pass with which the bounds of the own model were chosen,
 // or the sampled runs of a large spec.
 func After(pass decide.Answer, o Options) Options {
 	o.known = &pass
@@ -345,7 +345,6 @@ func (a *analysis) checkEvidence(ctx context.Context) error {
 		a.Inconclusive = "the check for vacuity and unreachable claims ended early: " + describeError(ctx, err)
 		return fatal(err, a.Own())
 	}
-	doubt.Check(ctx, a.source, runs, a.known, v)
 	a.EndsEarly, a.Warnings = v.Kind == verify.Counterexample, v.Warnings
 	if v.Kind == verify.Certified {
 		a.Inconclusive = v.Grounds().Describe()
@@ -358,5 +357,5 @@ func (a *analysis) ownVerdict(ctx context.Context, runs decide.Problem) (*verify
 	if a.known != nil {
 		return a.known.Verdict.UnderItsBounds(), nil
 	}
-	return decide.Verify(ctx, a.stored.Supply(runs))
+	return doubt.Verify(ctx, a.source, a.stored.Supply(runs))
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
@@ -30,18 +29,16 @@ type check struct {
 	decide.Problem
 	how    decide.Options
 	source *dedalus.Program // for its lint:ignore comments
-	// others names the invariants of the other class. The selection can keep one without its rules, and so vacuous.
-	others []string
 }
 
 // newCheck prepares the check of the named invariants, or without names of all.
 func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check, error) {
-	p, err := row.program.Select(names...)
-	c := &check{Problem: row.Problem(a.search), source: a.source}
-	c.Program = p
-	c.others = slices.DeleteFunc(slices.Concat(a.Safety, a.Result.Progress), func(name string) bool {
-		return len(names) == 0 || slices.Contains(names, name)
-	})
+	source, err := cmp.Or(row.source, a.source).Select(names...)
+	if err != nil {
+		return nil, err
+	}
+	c := &check{Problem: row.Problem(a.search), source: source}
+	c.Program = source.Datalog()
 	c.how = decide.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec}
 	if smaller != nil && smaller.Verdict == Certified {
 		c.how.NoProof = smaller.Reason // a wider model would fare no better
@@ -53,7 +50,7 @@ func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check,
 	if row.Roles == nil { // other roles make another program
 		c.how.Stored = a.stored
 	}
-	return c, err
+	return c, nil
 }
 
 // Problem returns the row without its bounds. The options supply Outcomes and MaxFacts.
@@ -96,7 +93,7 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 			(o.Lasts > 0 && c.how.NoProof == "" && decide.Refuted(ctx, c.Problem, c.how.Effort/2))
 	case proof != nil:
 		o.Verdict, o.Spec, o.Recovery, o.Vacuous = Proved, c.Spec, proof.Recovery, proof.Vacuous()
-		o.lemmas = c.extentOfLemmas(proof)
+		o.lemmas, o.proof = c.extentOfLemmas(proof), proof
 	case answer.Unresolved != nil:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
 		o.unresolved = &decide.Run{Spec: answer.Unresolved.Spec, Faults: answer.Unresolved.Scenario}
@@ -112,13 +109,21 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 	default:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}
 	}
-	o.Vacuous = slices.DeleteFunc(slices.Clone(o.Vacuous), func(name string) bool { return slices.Contains(c.others, name) })
-	if len(o.Vacuous) == 0 {
-		o.Vacuous = nil
-	} else {
-		o.doubts = doubt.Vacuity(c.source, answer, c.others)
+	if o.Verdict.Holds() {
+		answer.Verdict = v.UnderItsBounds() // the row itself shows whether it has a proof
+		doubt.Settle(ctx, c.source, answer)
+		o.doubts = answer.Verdict.Doubts
 	}
 	return o
+}
+
+// extended returns the outcome of a check to which the proof of a smaller row extends. Its further faults can bring
+// doubts of their own.
+func (c *check) extended(ctx context.Context, smaller *prove.Result) *Outcome {
+	proof := *smaller
+	proof.Options.Spec = decide.ProofOptions(c.Problem).Spec
+	doubt.Settle(ctx, c.source, &decide.Answer{Asked: c.Problem, Effort: c.how.Effort, Attempt: &proof})
+	return &Outcome{Verdict: Proved, Spec: c.Spec, doubts: proof.Doubts}
 }
 
 // endedEarly returns the outcome of a check that an error or the context has ended.

@@ -81,6 +81,9 @@ func (r *Result) Describe(row *Row) string {
 	if row.Idle != "" {
 		text += "; but " + row.Idle
 	}
+	if d := row.mistake(); d != nil && r.Inconclusive == "" && row.Verdict.Holds() {
+		text += ", but there is the doubt " + d.Code
+	}
 	return text
 }
 
@@ -180,6 +183,7 @@ func (r *Result) Notes() (list []string) {
 	} else if r.Unproved(r.Own()) {
 		list = append(list, "Inconclusive: the spec's failure model has no proof. To accept a bounded result, set --eot and --eff.")
 	}
+	list = append(list, r.doubtsOfRows()...)
 	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.sampled() }) {
 		list = append(list, "The spec is too large for a bounded search of each row. "+
 			"A sampled row is not a pass; --effort adds runs.")
@@ -195,6 +199,18 @@ func (r *Result) Notes() (list []string) {
 			", so a restarted node may take no further part.")
 	}
 	return slices.Concat(list, r.missingRows(), r.missingProofs())
+}
+
+// doubtsOfRows describes each kind of doubt that only some rows have, in the first of them.
+func (r *Result) doubtsOfRows() (list []string) {
+	described := map[string]bool{}
+	for _, row := range r.Rows {
+		if d := row.mistake(); d != nil && r.Inconclusive == "" && row.Verdict.Holds() && !described[d.Code] {
+			described[d.Code] = true
+			list = append(list, "In the row "+row.Name+", "+d.Describe()+".")
+		}
+	}
+	return list
 }
 
 // missingRows names the assumptions without a row that a row that holds rests on. The combination

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/internal/decide"
+	"molly/internal/decide/doubt"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -140,7 +141,7 @@ func (a *analysis) proveOwn(ctx context.Context) {
 		problem := own.Problem(a.search)
 		problem.Source = a.source
 		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Seed: 1, NoDeepening: true, Stored: a.stored}
-		answer, err := decide.Decide(ctx, problem, how)
+		answer, err := doubt.Decide(ctx, a.source, problem, how)
 		if err == nil {
 			a.known = answer
 		}
@@ -153,7 +154,7 @@ func (a *analysis) proveOwn(ctx context.Context) {
 	case proof != nil:
 		a.pool.runUnlisted(func() error { return a.checkEvidence(ctx) })
 		if a.Inconclusive == "" {
-			a.adoptProof(proof)
+			a.adoptProof(ctx, proof)
 		}
 	case own.Verdict.Holds(): // a certificate has proved each class, but the checks of the classes omit the claims
 		a.Inconclusive = "the search for runs that reach the sometimes claims has not finished"
@@ -163,14 +164,14 @@ func (a *analysis) proveOwn(ctx context.Context) {
 			row.Safety.ProvedWith = a.Claim(row, row.Safety).Restricted()
 		}
 	case own.Safety != nil && slices.Equal(a.known.ProvedSafe(), a.Safety):
-		*own.Safety = Outcome{Verdict: Proved, Spec: own.Spec}
+		a.adoptSafety(ctx, own, a.known.AsWritten(decide.Safety).Proof)
 	}
 }
 
 // adoptProof records a proof of every invariant under the own model.
-func (a *analysis) adoptProof(proof *prove.Result) {
+func (a *analysis) adoptProof(ctx context.Context, proof *prove.Result) {
 	for _, row := range a.safetyCoveredBy(proof) {
-		*row.Safety = Outcome{Verdict: Proved, Spec: row.Safety.Spec}
+		a.adoptSafety(ctx, row, proof)
 	}
 	if o := a.Own().Progress; o != nil {
 		*o = Outcome{Verdict: Proved, Spec: o.Spec, Recovery: proof.Recovery}
@@ -179,6 +180,15 @@ func (a *analysis) adoptProof(proof *prove.Result) {
 		if row := &a.Rows[i]; row.Decisive() == nil && len(row.Outcomes()) > 0 {
 			row.Verdict = weakest(row.Outcomes())
 		}
+	}
+}
+
+// adoptSafety records that a proof covers the safety of a row.
+func (a *analysis) adoptSafety(ctx context.Context, row *Row, proof *prove.Result) {
+	if c, err := a.newCheck(row, a.Safety, nil); err == nil { // the row has had this check
+		spec := row.Safety.Spec
+		*row.Safety = *c.extended(ctx, proof)
+		row.Safety.Spec = spec
 	}
 }
 

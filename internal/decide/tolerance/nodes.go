@@ -47,7 +47,7 @@ func (a *analysis) addNodes(ctx context.Context, row *Row, n int) string {
 	row.Roles, row.Nodes, row.Spec = grown.Resized, grown.Nodes, grown.Spec
 	switch {
 	case err == nil:
-		row.program = grown.Source.Datalog()
+		row.program, row.source = grown.Source.Datalog(), grown.Source
 	case ctx.Err() == nil: // otherwise the row is undecided, like all that have not started
 		return err.Error()
 	}

@@ -17,6 +17,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/proof/trusted/extent"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // Verdict is the answer for one assumption.
@@ -105,6 +106,7 @@ type Row struct {
 	Idle string
 
 	program *datalog.Program    // the spec with these roles
+	source  *dedalus.Program    // has program; nil without Roles
 	retests map[string]*Outcome // the results of [Row.retest]
 }
 
@@ -136,7 +138,8 @@ type Outcome struct {
 	Lasts     int
 	Permanent bool
 
-	doubts  verify.Doubts   // the vacuous invariants that no comment accepts
+	doubts  verify.Doubts   // those of verify for this class and row
+	proof   *prove.Result   // set with lemmas
 	lemmas  *extent.Extent  // of a proof by lemmas, or nil
 	scope   *decide.Theorem // see ProvedWith
 	wider   *Row            // the row whose proof it has inherited, or nil
@@ -173,8 +176,18 @@ func (r *Row) Vacuous() (names []string) {
 // InDoubt reports whether a row may not have checked the intended problem. Its report then states no pass
 // and no claim.
 func (r *Result) InDoubt(row *Row) bool {
-	isVacuous := slices.ContainsFunc(row.Outcomes(), func(o *Outcome) bool { return o.doubts != nil })
-	return r.Inconclusive != "" || row.Idle != "" || isVacuous
+	hasDoubts := slices.ContainsFunc(row.Outcomes(), func(o *Outcome) bool { return len(o.doubts) > 0 })
+	return r.Inconclusive != "" || row.Idle != "" || hasDoubts
+}
+
+// mistake returns the first doubt of a row that is not about vacuity or its new nodes, or nil.
+func (r *Row) mistake() *verify.Doubt {
+	for _, o := range r.Outcomes() {
+		if d := o.doubts.Mistake(); d != nil && (r.Idle == "" || d.Code != "silent-node") {
+			return d
+		}
+	}
+	return nil
 }
 
 // Stated returns the verdict of a row, or of one of its outcomes, that a report shows.
@@ -203,6 +216,8 @@ func (r *Result) Unmet(row *Row) string {
 		return "is only sampled"
 	case !row.Verdict.Holds():
 		return "is " + string(row.Verdict)
+	case row.mistake() != nil:
+		return "is inconclusive: " + row.mistake().Describe()
 	case r.allVacuous(row):
 		return "holds only vacuously"
 	case r.Unproved(row):

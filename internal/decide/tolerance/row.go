@@ -120,7 +120,7 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 		}
 	}
 	if c.provedByLemmas(row, class, others.smaller) {
-		return &Outcome{Verdict: Proved, Spec: row.Spec}, nil
+		return c.extended(ctx, class(others.smaller).proof), nil
 	}
 	if proved := a.knownProof(row, c); proved != nil {
 		return proved, nil
@@ -147,17 +147,17 @@ func (a *analysis) knownProof(row *Row, c *check) *Outcome {
 	others := func(p *datalog.Program) int { return len(p.Invariants()) - len(decide.NeverNames(p)) }
 	switch others(c.Program) {
 	case others(a.Program):
-		return &Outcome{Verdict: Proved, Spec: row.Spec, Recovery: proof.Recovery, lemmas: c.extentOfLemmas(proof)}
+		return &Outcome{Verdict: Proved, Spec: row.Spec, Recovery: proof.Recovery, lemmas: c.extentOfLemmas(proof), proof: proof}
 	case 0:
 		return &Outcome{Verdict: Proved, Spec: row.Spec}
 	}
 	return nil
 }
 
-// alwaysHolds reports whether o is a proof without recovery time, exemptions or vacuous invariants.
+// alwaysHolds reports whether o is a proof without recovery time, exemptions, doubts or vacuous invariants.
 // Any model between two such proofs has the same outcome.
 func (o *Outcome) alwaysHolds() bool {
-	return o != nil && o.Verdict == Proved && o.Recovery == 0 && !o.IfRestarted && o.Vacuous == nil
+	return o != nil && o.Verdict == Proved && o.Recovery == 0 && !o.IfRestarted && o.Vacuous == nil && o.doubts == nil
 }
 
 // onlyRestarts reports whether a row allows crashes only for the sake of restarts.

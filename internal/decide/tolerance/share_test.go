@@ -33,8 +33,8 @@ func TestCheapRowsComeFirst(t *testing.T) {
 // reopened returns the analysis of a table in which the safety of some rows is undecided again.
 func reopened(t *testing.T, spec string, names ...string) *analysis {
 	t.Helper()
-	_, o := load(t, spec)
-	a := &analysis{Result: analyze(t, spec), search: o}
+	p, o := load(t, spec)
+	a := &analysis{Result: analyze(t, spec), source: p, search: o}
 	a.base = a.Own()
 	for _, name := range names {
 		row := a.Row(name)
@@ -130,7 +130,7 @@ const ordered = `// molly: eot=4 eff=2 nodes=c,s loss=no delay=2 fifo=yes
 func twoRows(t *testing.T, other Outcome) *analysis {
 	t.Helper()
 	p, o := load(t, ordered)
-	a := &analysis{Result: &Result{Program: p.Datalog(), Nodes: o.Nodes}, search: o}
+	a := &analysis{Result: &Result{Program: p.Datalog(), Nodes: o.Nodes}, source: p, search: o}
 	a.Result.Progress = []string{"done"}
 	own := Row{Name: OwnRow, Spec: o.Spec, Nodes: o.Nodes, program: a.Program}
 	unordered := own

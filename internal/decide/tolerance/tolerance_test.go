@@ -355,7 +355,7 @@ func TestRowsAreLimitedByWork(t *testing.T) {
 func TestRowWithoutAProofIsLengthened(t *testing.T) {
 	p, o := load(t, "// molly: eot=4 eff=4 nodes=a,b\n"+retry+unbounded)
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
-	c := check{Problem: row.Problem(o), how: decide.Options{Effort: 1, Least: &row.Spec}}
+	c := check{Problem: row.Problem(o), source: p, how: decide.Options{Effort: 1, Least: &row.Spec}}
 	found, err := c.decide(t.Context())
 	if err != nil || found.Verdict != Certified || found.Spec.EOT <= o.Spec.EOT {
 		t.Errorf("decide = %+v, %v; want a certified row with EOT > %d", found, err, o.Spec.EOT)

@@ -27,7 +27,7 @@ var (
 
 // harmless lists the warnings that a pass may have. It does not read the classes of package dedalus, so that a
 // wrong class fails the test.
-var harmless = []string{"inferred-nodes", "latched", "unfinished", "unused-ignore"}
+var harmless = []string{"inferred-nodes", "latched", "unused-ignore"}
 
 // effort bounds the search of one copy, in which a slip can make the state grow.
 const effort = 2

@@ -204,6 +204,16 @@ func (c *Certificates) Requested(p *molly.Program) (groups [][]int, _ error) {
 	return groups, nil
 }
 
+// Lacks returns why no proof is for the constants and roles that a program has, or "".
+func (c *Certificates) Lacks(p *molly.Program) string {
+	own, _ := certify.Constants(p.Program)
+	wanted := c.definitions(own, own)
+	if slices.ContainsFunc(c.Proofs, func(proof *prove.Certificate) bool { return slices.Equal(c.definitions(proof.Constants, own), wanted) }) {
+		return ""
+	}
+	return "the certificate has no proof for " + strings.Join(wanted, " and ") + ", which the spec has; select a proof with -D or --role"
+}
+
 // For returns the unchecked proofs that have the constants of a program, and some nodes. It fails if there is none.
 func (c *Certificates) For(p *molly.Program, nodes []string) (proofs []*prove.Certificate, _ error) {
 	own, _ := certify.Constants(p.Program)

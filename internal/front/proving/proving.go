@@ -5,7 +5,6 @@ package proving
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -68,11 +67,12 @@ type Attempt struct {
 	Proof    text.Proof
 	// Refuted, if set, receives a result with a counterexample as soon as the prover returns it.
 	Refuted func(prove.Result)
+	// Interim, if set, receives a finished part of the proof with its doubts, while the search for the rest continues.
+	Interim func(Attempt)
 	// HidesWitnesses means that the caller does not show the runs that reach the claims.
 	HidesWitnesses bool
 	// OnlyAsWritten means that the caller does not show smaller instances either.
 	OnlyAsWritten bool
-	Strict        bool // as in --strict
 }
 
 // Run searches for a proof or a counterexample. If a resource limit is exceeded, the result has the
@@ -83,15 +83,32 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 		return cli.Exit(cli.Inconclusive, "nothing to prove: the program has no invariant")
 	}
 	o.Eventually = true
-	search := decide.Prove
-	if a.HidesWitnesses {
-		search = decide.ProveWithAnyWitnesses
+	how := decide.Options{Proof: &o, AnyWitnesses: a.HidesWitnesses, OnlyAsWritten: a.OnlyAsWritten}
+	if o.Progress != nil {
+		how.Progress = func(step string) { o.Progress(prove.Progress{Phase: step, Smaller: true}) }
 	}
-	result, err := search(ctx, p, o)
-	var smaller *decide.Answer
-	if err == nil && result.Verdict == prove.Unknown && result.Witness == nil {
-		smaller, err = a.proveSmaller(ctx, result)
+	source := a.Question.Source().Program
+	problem := decide.ProofProblem(p, source, o)
+	var interim *decide.Answer
+	o.Interim = func(r *prove.Result) {
+		part := &decide.Answer{Asked: problem, Attempt: r}
+		doubt.Settle(ctx, source, part)
+		if ctx.Err() != nil {
+			return
+		}
+		interim = part
+		if known := *a; a.Interim != nil {
+			known.adopt(part)
+			a.Interim(known)
+		}
 	}
+	answer, err := doubt.Decide(ctx, source, problem, how)
+	// Once the context has ended, the doubts of the final result cannot be settled again.
+	isWeaker := answer.Attempt.Grade() == verify.GradeInconclusive && (err == nil || process.IsBound(err))
+	if interim != nil && ctx.Err() != nil && isWeaker {
+		answer = interim
+	}
+	result := answer.Attempt
 	if result.Verdict == prove.Counterexample && a.Refuted != nil {
 		a.Refuted(*result)
 	}
@@ -107,45 +124,20 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 	} else if err != nil {
 		return err
 	}
-	a.Proof = text.Proof{Result: result, Smaller: smaller}
-	for _, found := range doubt.CheckProof(ctx, a.Question.Source().Program, result) {
+	a.adopt(answer)
+	return nil
+}
+
+// adopt records a settled answer.
+func (a *Attempt) adopt(answer *decide.Answer) {
+	a.Proof = text.Proof{Result: answer.Attempt, Smaller: answer.Instances}
+	a.Warnings = slices.Clip(a.Warnings)
+	for _, found := range answer.Warnings {
 		isKnown := func(d dedalus.Diagnostic) bool { return d.Pos == found.Pos && d.Message == found.Message }
 		if !slices.ContainsFunc(a.Warnings, isKnown) {
 			a.Warnings = append(a.Warnings, found)
 		}
 	}
-	if a.Strict && result.Grade().Passes() {
-		result.Insufficient = verification.Unfinished(a.Warnings)
-	}
-	return nil
-}
-
-// proveSmaller searches the smaller instances after a failed proof, or returns nil. If one of their runs violates the spec
-// or has an error, it becomes the witness of the result.
-func (a *Attempt) proveSmaller(ctx context.Context, r *prove.Result) (*decide.Answer, error) {
-	chosen := len(r.Options.Caps) > 0 && r.Cap == "" // the user has limited all that grows
-	if a.OnlyAsWritten || chosen {
-		return nil, nil
-	}
-	var progress func(string)
-	if report := r.Options.Progress; report != nil {
-		progress = func(step string) { report(prove.Progress{Phase: step, Smaller: true}) }
-	}
-	source := a.Question.Source().Program
-	smaller, err := decide.ProveSmaller(ctx, source, r, progress)
-	bounded, hasBounds := errors.AsType[*decide.Error](err)
-	if wrong, inProgram := errors.AsType[*verify.ProgramError](err); hasBounds && inProgram {
-		r.Witness = &prove.Witness{Spec: bounded.Spec, Scenario: wrong.Scenario}
-	}
-	if err != nil || smaller.Verdict == nil {
-		return smaller, err
-	}
-	found := smaller.Verdict.Findings[0]
-	r.Witness = &prove.Witness{Spec: smaller.Verdict.Spec, Scenario: found.Scenario, Violated: found.Violated}
-	if slices.ContainsFunc(found.Violated, func(v verify.Violation) bool { return v.Final(source.Datalog()) }) {
-		r.Verdict, r.Safety = prove.Counterexample, nil
-	}
-	return nil, nil
 }
 
 func (a *Attempt) warn(list []verify.Warning) {

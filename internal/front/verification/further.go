@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/internal/decide"
+	"molly/internal/decide/doubt"
 	"molly/internal/decide/tolerance"
 	"molly/internal/output/text"
 	"molly/verify"
@@ -30,11 +31,19 @@ func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Fu
 	} else if r.Choice != nil {
 		return r.oneMoreNode(ctx, progress)
 	}
-	if proved := r.Question.ProvedBeyond(); proved != nil {
-		return &text.Further{Answer: proved, Stored: true}
+	further := &text.Further{Answer: r.Question.ProvedBeyond()}
+	further.Stored = further.Answer != nil
+	if !further.Stored {
+		further.Answer, further.Err = decide.Further(ctx, r.problem(), r.work, progress)
 	}
-	answer, err := decide.Further(ctx, r.problem(), r.work, progress)
-	return &text.Further{Answer: answer, Err: err}
+	if proof := further.WholeProof(); proof != nil {
+		doubt.Settle(ctx, r.Question.Source().Program, further.Answer)
+		further.Doubt = proof.Doubts.Mistake()
+		if further.Doubt != nil {
+			further.Theorems = nil
+		}
+	}
+	return further
 }
 
 func (r Result) oneMoreNode(ctx context.Context, progress func(string)) *text.Further {

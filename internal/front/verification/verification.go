@@ -4,6 +4,7 @@ package verification
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/big"
 	"strconv"
@@ -134,6 +135,9 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out.Cause, out.Outlook = wire.NewCause(why.Cause), wire.NewOutlook(why.Outlook)
 	subject := r.Question.Subject()
 	out.Chosen = Reach(subject, r.Choice)
+	if r.Choice != nil && r.Kind == verify.Certified && r.Choice.WholeProof() == nil && errors.Is(r.Choice.Limit, context.DeadlineExceeded) { // as for prove
+		out.Verdict, out.Reason = verify.Unknown, decide.DescribeLimit(r.Choice.Limit)
+	}
 	if r.Doubts.Mistake() != nil { // no result is about the intended spec
 		out.Chosen = nil
 		return out

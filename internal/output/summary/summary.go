@@ -119,7 +119,7 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 	return s
 }
 
-// OfProof summarizes a result of prove. smaller is that of [decide.ProveSmaller], or nil.
+// OfProof summarizes a result of prove. smaller has the smaller instances, or is nil.
 func OfProof(subject Subject, r *prove.Result, smaller *decide.Answer) *Summary {
 	s := newSummary(subject)
 	whole := decide.Stated(subject.Program, r)

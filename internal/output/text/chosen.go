@@ -20,6 +20,8 @@ type Further struct {
 	Grown *tolerance.Row
 	// Stored means that a certificate has replaced the search.
 	Stored bool
+	// Doubt is set if it withholds a proof for longer runs.
+	Doubt *verify.Doubt
 }
 
 // Command returns the command that shows the counterexample or the error, or "".
@@ -102,6 +104,8 @@ func (f *Further) notes(style Style, s Subject) []summary.Statement {
 				summary.Statement{Text: "This matters only if that role can have more nodes; a single coordinator or store cannot."},
 				summary.Statement{Text: "The new node has only the facts that are stated for its role or for *."})
 		}
+	case f.Doubt != nil:
+		note.Text = "longer runs are not proved, because " + f.Doubt.Reason()
 	case f.Proves():
 		note.Text = f.theorem()
 	default:

@@ -91,8 +91,12 @@ func (p *printer) refuted(s Subject, r Proof) {
 		if w.PartialLoop {
 			state += ", except for parts that cannot end the violation,"
 		}
-		p.printf("\nThis run has %s at times %d and %d, so %s:\n  %s\n",
-			state, w.Loop.From, w.Loop.To, consequenceOfLoop(s.Program, r), s.witnessCommand(w))
+		loop := fmt.Sprintf("has %s at times %d and %d, so %s", state, w.Loop.From, w.Loop.To, consequenceOfLoop(s.Program, r))
+		if r.explainsAnotherRun() { // two commands would leave open which run the cause is about
+			p.printf("\nSome run %s.\n", loop)
+		} else {
+			p.printf("\nThis run %s:\n  %s\n", loop, s.witnessCommand(w))
+		}
 	case slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Relation == s.Program.Never }):
 		p.printf("violates a never rule under %v\n", s.shown(w.Spec))
 	default:
@@ -131,6 +135,12 @@ func (p *printer) refuted(s Subject, r Proof) {
 			p.printf("The built-in crash holds from time 1, so a wait that begins with it begins before the node fails.\n")
 		}
 	}
+}
+
+// explainsAnotherRun reports whether the explained counterexample has other faults than the witness.
+func (r Proof) explainsAnotherRun() bool {
+	isMinimal := r.Looping == nil && r.Unminimized == nil && r.Minimized != nil && r.Minimized.Complete
+	return isMinimal && r.Minimized.Findings[0].Scenario.String() != r.Witness.Scenario.String()
 }
 
 // adviseMinimizing returns a sentence with the exact search under the bounds of a counterexample.

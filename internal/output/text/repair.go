@@ -119,6 +119,8 @@ func (p *printer) evidence(x repair.Suggestion, r *repair.Result) {
 		p.printf("  fails      %v\n", x.FailsAt)
 	}
 	switch {
+	case x.Doubt != nil:
+		p.printf("  %s      %s [%s]\n", p.Paint(Doubt, "doubt"), x.Doubt.Message, x.Doubt.Code)
 	case x.Proof == prove.Proved && x.Recovery > 0:
 		p.printf("  prove      holds for every EOT and EFF, given %s after EFF\n", numeral.Count(x.Recovery, "round"))
 	case x.Proof == prove.Proved:

@@ -48,6 +48,7 @@ type Suggestion struct {
 	Messages      int          `json:"messages"`                 // the number of messages in the failure-free run
 	InputMessages int          `json:"input_messages,omitempty"` // the total number of messages in the runs with inputs
 	Guard         repair.Guard `json:"guard,omitempty"`          // the check that rejects the edit, if any
+	Doubt         string       `json:"doubt,omitempty"`          // why the edited spec is no pass
 	Objection     string       `json:"objection,omitempty"`      // why that check rejects the edit
 }
 
@@ -82,6 +83,9 @@ func newSuggestion(s repair.Suggestion) Suggestion {
 	}
 	if s.FailsAt != nil {
 		out.FailsAt = new(s.FailsAt.Bounds())
+	}
+	if s.Doubt != nil {
+		out.Doubt = s.Doubt.Describe()
 	}
 	if o := s.Objection; o != nil {
 		out.Guard, out.Objection = o.Guard, o.Text

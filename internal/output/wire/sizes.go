@@ -22,10 +22,11 @@ type Size struct {
 
 // CheckSizes is the output of check-certificate for a valid certificate with several sizes.
 type CheckSizes struct {
-	Schema int           `json:"schema"`
-	Valid  bool          `json:"valid"` // always true; an invalid certificate has the ordinary output
-	Role   string        `json:"role"`  // the role that was resized
-	Sizes  []CheckedSize `json:"sizes"` // the proved sizes
+	Schema       int           `json:"schema"`
+	Valid        bool          `json:"valid"`                  // always true; an invalid certificate has the ordinary output
+	Inconclusive string        `json:"inconclusive,omitempty"` // why it is no pass for the spec
+	Role         string        `json:"role"`                   // the role that was resized
+	Sizes        []CheckedSize `json:"sizes"`                  // the proved sizes
 }
 
 // CheckedSize is the proof for one number of nodes.

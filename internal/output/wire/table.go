@@ -32,10 +32,11 @@ type TableCell struct {
 
 // CheckTable is the output of check-certificate for the valid certificate of a table.
 type CheckTable struct {
-	Schema int           `json:"schema"`
-	Valid  bool          `json:"valid"` // always true; an invalid certificate has the ordinary output
-	Axes   []Axis        `json:"axes"`  // the settings that vary
-	Cells  []CheckedCell `json:"cells"` // the proved cells, which need not be all combinations
+	Schema       int           `json:"schema"`
+	Valid        bool          `json:"valid"`                  // always true; an invalid certificate has the ordinary output
+	Inconclusive string        `json:"inconclusive,omitempty"` // why it is no pass for the spec
+	Axes         []Axis        `json:"axes"`                   // the settings that vary
+	Cells        []CheckedCell `json:"cells"`                  // the proved cells, which need not be all combinations
 }
 
 // CheckedCell is the proof for one combination of values.

@@ -76,7 +76,7 @@ type analysis struct {
 }
 
 // analyze reports for each rule whether it may fire in some run.
-func analyze(ctx context.Context, p *datalog.Program, spec failure.Spec) ([]bool, error) {
+func analyze(ctx context.Context, p *datalog.Program, spec failure.Spec) (*analysis, []bool, error) {
 	x := &analysis{}
 	for phase := range x.columns {
 		x.columns[phase] = make([][]values, len(p.Relations))
@@ -92,7 +92,7 @@ func analyze(ctx context.Context, p *datalog.Program, spec failure.Spec) ([]bool
 			}
 		}
 	}
-	return fires, context.Cause(ctx)
+	return x, fires, context.Cause(ctx)
 }
 
 // addGiven adds the tuples that no rule derives.
@@ -180,6 +180,20 @@ func (x *analysis) apply(r *datalog.Rule, phase int) bool {
 	}
 	x.add(phase, r.Head.Relation, head)
 	return true
+}
+
+// supplies reports whether each positive premise of a rule can match by itself, after its tests for equality with a constant.
+func (x *analysis) supplies(r *datalog.Rule) bool {
+	matches := func(a datalog.Atom, phase int) bool {
+		b := binding(slices.Repeat([]values{anything}, len(r.Vars)))
+		return b.match(a, x.read(a, phase)) && !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+			selects := l.Kind == datalog.Comparison && (l.Op == datalog.Equal || l.Op == datalog.NotEqual)
+			return selects && l.Right.Kind == datalog.Constant && !b.restrict(l.Left, l.Op, b.of(l.Right))
+		})
+	}
+	return !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && !matches(l.Atom, first) && !matches(l.Atom, later)
+	})
 }
 
 // read returns the columns that an atom sees in a phase.

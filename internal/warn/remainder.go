@@ -1,0 +1,39 @@
+package warn
+
+import (
+	"fmt"
+
+	"molly/dedalus/datalog"
+	"molly/verify"
+)
+
+// negativeRemainders warns about each clause that computes a negative remainder in some run.
+func (c *checker) negativeRemainders() error {
+	for _, clause := range c.probed.SignedRemainders() {
+		if c.settled("negative-remainder", clause) {
+			continue
+		}
+		found, err := c.find(c.probed.WithNegativeRemainders(clause))
+		if err != nil {
+			return err
+		}
+		if found != nil {
+			c.add(remainderWarning(found, clause))
+		}
+	}
+	return nil
+}
+
+func remainderWarning(found *sighting, clause datalog.Position) verify.Warning {
+	operands := found.run.Args(found.premises[0])
+	x, y := operands[1].Number(), operands[2].Number()
+	if found.run.Program().Rule(found.derivation(found.premises[0]).Rule).Timing != datalog.Deductive {
+		found.time--
+	}
+	return verify.Warning{
+		Code: "negative-remainder", Pos: clause,
+		Text: fmt.Sprintf("this rule computes %d %% %d = %d %s; in TLA+ and Python, %% with a positive divisor is never negative",
+			x, y, x%y, found.when()),
+		Hint: "for a result from 0 to N - 1, write `(X % N + N) % N`",
+	}
+}

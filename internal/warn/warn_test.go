@@ -1,0 +1,184 @@
+package warn
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"molly/dedalus"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/dev/volume"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+func parse(t *testing.T, text string) *dedalus.Program {
+	t.Helper()
+	p, found := dedalus.Loader{}.ParseString("spec.ded", text)
+	if p == nil {
+		t.Fatal(found)
+	}
+	return p
+}
+
+func boundedRuns(p *dedalus.Program, o verify.Options) Runs {
+	runs := Runs{Source: p, Program: p.Datalog(), Options: o}
+	runs.World = func(ctx context.Context) (*verify.World, error) { return verify.NewSearchWorld(ctx, runs.Program, o) }
+	return runs
+}
+
+// provedRuns has the runs of any length. No check relies on the proof itself.
+func provedRuns(p *dedalus.Program, o verify.Options) Runs {
+	how := prove.Options{Spec: o.Spec, Nodes: o.Nodes, MaxFacts: o.MaxFacts}
+	how.Spec.EOT, how.Spec.EFF, how.Spec.Inputs = 1, 0, nil
+	return Runs{Source: p, Program: p.Datalog(), Options: o, Proof: &prove.Result{Verdict: prove.Proved, Options: how}, DeadRules: true}
+}
+
+func codes(list []verify.Warning) (codes []string) {
+	for _, w := range list {
+		codes = append(codes, w.Code)
+	}
+	return codes
+}
+
+// Each value of the counter has a timer of its own. That expires only if the counter can rest.
+const idleCounter = `persistent seq(N, K) key(N) default 0;
+%s bump("a")@1..;
+%[1]s bump("b")@1..;
+seq(N, (K + 1) %% 4)@next :- seq(N, K), bump(N);
+idle(N, K) :- seq(N, K) after 1;
+never("range") :- idle(_, K), K > 3;`
+
+func TestOnlyACompleteSearchShowsThatATimerNeverExpires(t *testing.T) {
+	const singleRuns = 150 // facts; too few for the evaluation of all runs
+	for _, test := range []struct {
+		bumps    string
+		maxFacts int
+		want     []string
+	}{
+		{"may", singleRuns, nil},
+		{"", 0, []string{"timer-reset"}},
+		{"", 2, nil},
+	} {
+		p := parse(t, fmt.Sprintf(idleCounter, test.bumps))
+		r := Search(t.Context(), provedRuns(p, verify.Options{Nodes: []string{"a", "b"}, MaxFacts: test.maxFacts}), meter.Second)
+		if got := codes(r.Warnings); !slices.Equal(got, test.want) || r.Unfinished != nil {
+			t.Errorf("%+v: got the warnings %q, and the unfinished checks %q", test, got, r.Unfinished)
+		}
+	}
+}
+
+const racingAdds = `persistent n(S, K) key(S) default 0;
+go("a")@1; may go("b")@%s;
+add("s", C)@async :- go(C);
+n(S, K + 1)@next :- add(S, _), n(S, K), K < 3;
+never(S) :- n(S, K), K > 2;`
+
+var racingNodes = []string{"a", "b", "s"}
+
+// In a long run, a proof can rule out racing updates, but it must not hide one.
+func TestRacingUpdatesInALongRun(t *testing.T) {
+	for second, want := range map[string][]string{"1..2": {"racing-updates"}, "2..3": nil} {
+		o := verify.Options{Spec: failure.Spec{EOT: 400, EFF: 399}, Nodes: racingNodes, Strategy: verify.Auto}
+		p := parse(t, fmt.Sprintf(racingAdds, second))
+		for _, runs := range []Runs{boundedRuns(p, o), provedRuns(p, o)} {
+			if r := Search(t.Context(), runs, meter.Second); !slices.Equal(codes(r.Warnings), want) || r.Err != nil {
+				t.Errorf("go(b)@%s: %+v; want %q", second, r, want)
+			}
+		}
+	}
+}
+
+func TestALimitLeavesARaceUnfinished(t *testing.T) {
+	ctx, cancel := meter.WithLimit(t.Context(), 1)
+	defer cancel()
+	r := Search(ctx, provedRuns(parse(t, fmt.Sprintf(racingAdds, "2..3")), verify.Options{Nodes: racingNodes}), meter.Second)
+	if !slices.Contains(r.Unfinished, "racing-updates") {
+		t.Errorf("the unfinished checks are %q; want racing-updates", r.Unfinished)
+	}
+}
+
+// randomSpec lets two clients send at random times to a server whose rule is sensitive to those times.
+func randomSpec(r *rand.Rand) string {
+	servers := []string{
+		`persistent n(S, K) key(S) default 0; n(S, K + 1)@next :- hit(S, _), n(S, K), K < 3;`,
+		`persistent n(S, K) key(S); n(S, K)@next :- hit(S, K);`,
+		`n(S, (K - 2) % 2) :- hit(S, K), notin earlier(S, 1);`,
+		`n("nobody", K)@async :- hit(S, K), earlier(S, J), J > K;`,
+	}
+	return fmt.Sprintf(`persistent earlier;
+		go("a", 1)@%d; may go("b", 2)@%d;
+		hit("s", K)@async :- go(_C, K);
+		earlier(S, K)@next :- hit(S, K);
+		%s
+		never(S) :- n(S, K), earlier(S, _), K > 3;`, 1+r.IntN(3), 1+r.IntN(3), servers[r.IntN(len(servers))])
+}
+
+// The exact search of short runs is the twin of the proof attempts. It adds each probe after the rules for faults.
+func TestLawAProofHasTheWarningsOfItsBoundedRuns(t *testing.T) {
+	count, compared := volume.Tiered(24, 200, 2000), 0
+	for seed := range count {
+		r := rand.New(rand.NewPCG(27, uint64(seed)))
+		text := randomSpec(r)
+		p := parse(t, text)
+		o := verify.Options{Nodes: racingNodes, Strategy: verify.Symbolic}
+		o.Spec = failure.Spec{EOT: 10, EFF: 6, Crashes: r.IntN(2), Delay: r.IntN(3), NoLoss: r.IntN(2) == 0, Twice: r.IntN(3) == 0}
+		search := func(runs Runs) Result {
+			ctx, cancel := meter.WithLimit(t.Context(), meter.Second/4)
+			defer cancel()
+			return Search(ctx, runs, 1)
+		}
+		bounded := codes(search(boundedRuns(p, o)).Warnings)
+		bounded = slices.DeleteFunc(bounded, func(code string) bool { return !ShownByOneRun(code) })
+		if len(bounded) == 0 {
+			continue
+		}
+		proved := search(provedRuns(p, o))
+		for _, code := range bounded {
+			if slices.Contains(codes(proved.Warnings), code) {
+				compared++
+			} else if !slices.Contains(proved.Unfinished, code) {
+				t.Errorf("seed %d: a proof lacks the warning %s under %v:\n%s", seed, code, o.Spec, text)
+			}
+		}
+	}
+	t.Log(compared, "warnings were compared")
+	if compared < count/8 {
+		t.Errorf("only %d of %d programs have a warning that was compared", compared, count)
+	}
+}
+
+func TestADeadRuleIsADoubtOnlyWithoutAnInnocentReason(t *testing.T) {
+	const spec = `const Extra = 0;
+		persistent got;
+		say("a", 1)@1;
+		ping("b", K + Extra)@async :- say("a", K);
+		got(N, K) :- ping(N, K);
+		wake("b")@3;
+		pong("a")@async :- %s;
+		never("pong") :- pong(N), notin say(N, _)@1;`
+	for body, want := range map[string][]string{
+		`got(N, K), K > K`:                     {"unreachable"},
+		`ping(N, _), wake(N)`:                  {"dropped"},
+		`got(N, K), K > 1`:                     nil, // with another constant
+		`got(N, _), Extra == 7`:                nil,
+		`got(N, _), wake(N), N == "a"`:         nil, // this instance has no such fact
+		`wake(N), notin got(N, _)`:             nil, // after a loss
+		`got(N, _), boot(N)`:                   nil, // after a restart
+		`got(N, _), now(N, T), T > 6, T < 200`: nil, // in a longer run
+	} {
+		p := parse(t, fmt.Sprintf(spec, body))
+		o := verify.Options{Spec: failure.Spec{EOT: 5, EFF: 1, NoLoss: true}, Nodes: []string{"a", "b"}}
+		if body == `got(N, _), boot(N)` {
+			p = parse(t, "stable got;"+fmt.Sprintf(spec, body))
+		}
+		for _, runs := range []Runs{boundedRuns(p, o), provedRuns(p, o)} {
+			if got := codes(Search(t.Context(), runs, meter.Second).Warnings); !slices.Equal(got, want) {
+				t.Errorf("%s: got the warnings %q with the proof %t; want %q", body, got, runs.Proof != nil, want)
+			}
+		}
+	}
+}
