@@ -8,10 +8,10 @@ import (
 // Excerpt is Inputs for a report. Of a long run, it has the faults before the violation and the
 // operations that lead to its witnesses.
 func Excerpt(t *live.Trace) (excerpt []string) {
-	inputs, lines := timeline(t)
-	if len(lines) <= shortRun {
-		return lines
+	if len(t.Inputs) <= shortRun {
+		return Inputs(t)
 	}
+	describe := describer(t)
 	occurred, leading := t.Occurred(), live.ByID(t.Leading())
 	related, shown := t.Slice().InputIDs(), selection(t).InputIDs()
 	omitted, unrelated, later, unused := 0, 0, 0, 0
@@ -21,7 +21,7 @@ func Excerpt(t *live.Trace) (excerpt []string) {
 		}
 		omitted = 0
 	}
-	for i, in := range inputs {
+	for _, in := range t.ActualInputs() {
 		switch {
 		case !occurred[in.ID]:
 			unused++
@@ -33,7 +33,7 @@ func Excerpt(t *live.Trace) (excerpt []string) {
 			omitted++
 		default:
 			summarize()
-			excerpt = append(excerpt, lines[i])
+			excerpt = append(excerpt, describe(in))
 		}
 	}
 	summarize()

@@ -16,7 +16,8 @@ const maxResult = 60
 // result formats a completion. A long result keeps the key of the trace's violation.
 func result(t *live.Trace, e live.Event) string {
 	if e.ReplyLost {
-		return e.Text + " (reply lost)"
+		e.ReplyLost = false
+		return result(t, e) + " (reply lost)"
 	}
 	if e.Text != string(history.OK) || e.Body == nil {
 		return e.Text

@@ -15,6 +15,8 @@ import (
 
 func seconds(d time.Duration) string { return fmt.Sprintf("%.3fs", d.Seconds()) }
 
+func microseconds(d time.Duration) string { return fmt.Sprintf("%.6fs", d.Seconds()) }
+
 // shorten keeps limit columns of a longer text, and adds an ellipsis.
 func shorten(text string, limit int) string { return runewidth.Truncate(text, limit+1, "…") }
 
@@ -36,30 +38,32 @@ func recovery(in *live.Input, c live.Config) string {
 
 // Inputs describes each input, with its result and the time at which it occurred.
 func Inputs(t *live.Trace) []string {
-	_, lines := timeline(t)
+	describe, lines := describer(t), []string{}
+	for _, in := range t.ActualInputs() {
+		lines = append(lines, describe(in))
+	}
 	return lines
 }
 
-// timeline returns the inputs in the order of their actual times, and their descriptions.
-func timeline(t *live.Trace) ([]live.Input, []string) {
-	inputs, results := t.ActualInputs(), map[int]string{}
-	for _, e := range t.Events {
+// describer returns the function that describes one of the trace's ActualInputs.
+func describer(t *live.Trace) func(live.Input) string {
+	completions := map[int]int{}
+	for i, e := range t.Events {
 		if e.Kind == live.Complete {
-			results[e.Input] = e.Node + ": " + t.Events[e.Ref].Text + " → " + result(t, e)
+			completions[e.Input] = i
 		}
 	}
-	lines := make([]string, len(t.Inputs))
-	for i, in := range inputs {
-		text, ok := results[in.ID]
-		if !ok {
-			text = in.Describe(t.Config)
+	return func(in live.Input) string {
+		text := in.Describe(t.Config)
+		if i, ok := completions[in.ID]; ok {
+			e := t.Events[i]
+			text = e.Node + ": " + t.Events[e.Ref].Text + " → " + result(t, e)
 		}
 		if in.Until > 0 {
 			text += ", until " + seconds(in.Until)
 		}
-		lines[i] = seconds(in.At) + "  " + text
+		return seconds(in.At) + "  " + text
 	}
-	return inputs, lines
 }
 
 // Effects describes what the faults did to the disks.
@@ -72,21 +76,35 @@ func Effects(t *live.Trace) (lines []string) {
 	return lines
 }
 
-// Witnesses describes the operations that show the violation, in the order of invocation.
+// Witnesses describes the operations that show the violation, in the order of invocation. Each has the
+// times of its invocation and completion, so that overlaps are visible.
 func Witnesses(t *live.Trace) []string {
-	results := map[int]string{}
+	witnesses := slices.Compact(slices.Sorted(slices.Values(t.Violation.Witnesses)))
+	completions := map[int]live.Event{}
+	ends := map[string][]live.Event{} // by their time in milliseconds
 	for _, e := range t.Events {
-		if e.Kind == live.Complete {
-			results[e.Ref] = " → " + result(t, e)
+		if _, found := slices.BinarySearch(witnesses, e.Ref); found && e.Kind == live.Complete {
+			completions[e.Ref], ends[seconds(e.At)] = e, append(ends[seconds(e.At)], e)
+		}
+	}
+	format := seconds
+	for _, i := range witnesses {
+		begin := t.Events[i].At
+		if slices.ContainsFunc(ends[seconds(begin)], func(e live.Event) bool { return e.Ref != i && e.At != begin }) {
+			format = microseconds // milliseconds would not show whether the two overlap
 		}
 	}
 	lines := []string{}
-	for _, i := range slices.Compact(slices.Sorted(slices.Values(t.Violation.Witnesses))) {
-		e, text := t.Events[i], t.Events[i].Text+results[i]
+	for _, i := range witnesses {
+		e := t.Events[i]
+		until, text := "…", e.Text
+		if end, ok := completions[i]; ok {
+			until, text = format(end.At), text+" → "+result(t, end)
+		}
 		if e.Input == 0 {
 			text = "final " + text
 		}
-		lines = append(lines, seconds(e.At)+"  "+e.Node+": "+text)
+		lines = append(lines, format(e.At)+" to "+until+"  "+e.Node+": "+text)
 	}
 	return lines
 }

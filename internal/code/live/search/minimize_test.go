@@ -3,6 +3,7 @@ package search
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -41,6 +42,9 @@ func TestExcerptLeadsToTheWitnesses(t *testing.T) {
 		_, tr := earlyViolation(t)
 		listed := slices.DeleteFunc(liveview.Excerpt(tr), func(line string) bool { return strings.HasPrefix(line, "…") })
 		witnesses := liveview.Witnesses(tr)
+		for i, line := range witnesses { // an excerpt has only the time of the invocation
+			witnesses[i] = regexp.MustCompile(` to \S+`).ReplaceAllString(line, "")
+		}
 		if listed[len(listed)-1] != witnesses[len(witnesses)-1] || !slices.Contains(listed, witnesses[0]) {
 			t.Errorf("excerpt %q, witnesses %q", listed, witnesses)
 		}

@@ -36,8 +36,8 @@ func TestViewText(t *testing.T) {
   0.000s  final reads
   0.000s  n1: read → 0
 stale: lost write
-  0.000s  n0: write 1 → ok
-  0.000s  n1: final read → 0
+  0.000s to 0.000s  n0: write 1 → ok
+  0.000s to 0.000s  n1: final read → 0
 `
 	if got := liveview.Text(staleRead); got != want {
 		t.Errorf("got:\n%swant:\n%s", got, want)
