@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"molly/internal/code/live/check"
 	"molly/internal/code/live/workload"
 )
 
@@ -13,6 +14,12 @@ func (c Config) validateAccepted() error {
 		return nil
 	}
 	return w.ValidateAccepted(c.Accept)
+}
+
+// accept gives the run a checker with its own counts of the accepted findings.
+func (r *run) accept() {
+	r.accepted = &check.Acceptance{Kinds: r.Accept}
+	r.workload = r.strict.Accepting(r.accepted)
 }
 
 // CountAccepted returns a number for each accepted kind, also if it did not occur, or nil if there

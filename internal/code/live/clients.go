@@ -95,7 +95,7 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 		}
 		return op
 	}
-	op, body := r.workload.Request(*in.Op, actor, r.history.Operations())
+	op, body := r.workload.Request(*in.Op, actor, r.received)
 	call := add(history.Event{Type: history.Invoke, ID: id, F: op.F, Key: op.KeyName(), Value: op.Value})
 	ref := r.record(Event{Kind: Invoke, Node: node, Input: in.ID, Text: op.String()})
 	r.invocations[call.Call] = ref
@@ -106,7 +106,11 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 			Kind: Complete, Node: node, Input: in.ID, Ref: ref, Text: string(outcome), Body: value,
 			Error: problem, ReplyLost: lost,
 		})
-		then(add(history.Event{Type: outcome, ID: id, Value: value}), answered)
+		done := add(history.Event{Type: outcome, ID: id, Value: value})
+		if !lost {
+			r.received = append(r.received, done)
+		}
+		then(done, answered)
 	}
 	if r.status[in.Node] == down {
 		complete(history.Fail, nil, false)
@@ -126,12 +130,9 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 			r.fail(in.Node, "sent an invalid reply to %s: %v\n  %.200s", op.F, err, reply)
 			return
 		}
-		if loss != nil { // the client gives up at once, because a timeout would only keep it idle
+		if loss != nil { // only the client misses the reply: an unknown outcome would weaken the check
 			lost = true
-			r.lostReplies++
 			r.trace.Stats.AddEffect(loss)
-			complete(history.Unknown, nil, true)
-			return
 		}
 		if outcome == history.OK {
 			r.checkSchema(in.Node, op.F, reply)

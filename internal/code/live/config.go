@@ -53,8 +53,7 @@ type Config struct {
 	// Quiet waits for all of Settle before the first final read, as Maelstrom does. The first reads of
 	// a set or counter then decide.
 	Quiet bool `json:"quiet,omitempty"`
-	// Stalls makes a node that has stopped answering a violation. A search sets it for the replays of
-	// a run with a Trace.Stall.
+	// Stalls makes a Stall a violation. A search sets it once the control run has passed.
 	Stalls bool `json:"stalls,omitempty"`
 	// Patience, if it exceeds Settle, is the time for operations to succeed again after the faults.
 	Patience time.Duration `json:"patience,omitempty"`

@@ -24,6 +24,9 @@ func (r *run) receiveAtClient(c *client, m *message) {
 	if !r.started && r.speaksMaelstrom() { // a program has one function that writes envelopes
 		r.checkEnvelope(m)
 	}
+	if (c.pending == nil || *m.InReplyTo != c.lastID) && m.Type != "error" {
+		r.intake[r.index[m.Src]].late = true
+	}
 	r.resolve(c, *m.InReplyTo, m.Body)
 }
 

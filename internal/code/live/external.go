@@ -10,7 +10,7 @@ import (
 const (
 	ServiceLoss  = "service-loss"  // drops some requests to services, and some of their answers
 	ServiceDelay = "service-delay" // delays some of both
-	ReplyLoss    = "reply-loss"    // drops some replies to clients, whose operations become indefinite
+	ReplyLoss    = "reply-loss"    // withholds some replies from clients, but not from the checker
 )
 
 // ExternalFaults lists those kinds. Maelstrom has none of them, so a program written for it may

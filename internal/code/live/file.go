@@ -92,6 +92,9 @@ func Decode(text []byte) (*Trace, error) {
 	}) {
 		return nil, errors.New("line 1: a witness of the violation is not an invoke event")
 	}
+	if v := t.Violation; v != nil && v.Kind == NoProgress {
+		t.Config.Stalls = true // the simulator of earlier releases did not record it
+	}
 	return t, nil
 }
 

@@ -1,7 +1,7 @@
 package live
 
 import (
-	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,10 +12,6 @@ import (
 	"molly/internal/code/live/check"
 	"molly/internal/code/live/workload"
 )
-
-// NoProgress is the violation of a simulated system that does not recover from its faults, or of a
-// node that stops answering while others answer.
-const NoProgress = "no-progress"
 
 // judge decides a run whose inputs and faults have ended.
 func (r *run) judge() {
@@ -39,6 +35,9 @@ func (r *run) judge() {
 		Quiet: r.Quiet, Patience: r.Patience, Linger: r.Linger || (r.Exact() && !r.Simulate),
 		Serving: r.Serving, Unsupported: r.unsupported, Maelstrom: r.Maelstrom,
 	}
+	if r.Serving == 0 { // otherwise it is known how many nodes to wait for
+		audit.Recovering = r.recovering()
+	}
 	if r.Processes() { // in a cluster, the reader is only the client
 		r.watchBacklog()
 		audit.Backlog = func() time.Duration { return r.backlog.total }
@@ -52,14 +51,13 @@ func (r *run) judge() {
 		v = audit.RunAccepting(r.accepted)
 	}
 	r.trace.Stats.Serving, r.trace.Stats.Rereading = v.Serving, v.Rereading
-	stall := r.findStall(v)
-	switch stats, patience := &r.trace.Stats, max(r.Settle, r.Patience); {
+	switch stats := &r.trace.Stats; {
 	case r.stopped():
 	case v.Anomaly != nil:
 		if r.Revision > 0 && !r.accepted.Has(check.StaleRead) { // then the kind is the diagnosis
 			r.diagnose(audit, v.Anomaly)
 		}
-		if r.Quiet && r.workload.Converges && v.Anomaly.Transient {
+		if r.Quiet && r.workload.Eventual() && v.Anomaly.Transient {
 			v.Anomaly.Text += "\nthe nodes had all of --settle to converge without reads, and were then read once"
 		}
 		r.report(v.Anomaly, v.Late)
@@ -67,25 +65,8 @@ func (r *run) judge() {
 		r.trace.Gap = v.Undecided.Error() + "\nhint: " + r.adviseOnLoad()
 	case v.Undecided != nil:
 		r.trace.Gap = v.Undecided.Error()
-	case stall != nil && r.Stalls:
-		r.trace.Violation = stall
-	case stall != nil:
-		r.trace.Gap, r.trace.Stall = stall.Text, stall
-	case v.Silent != "":
-		problem := cmp.Or(r.finalErrors[v.Silent], r.explainSilence(r.index[v.Silent]))
-		if v.Serving < r.Serving {
-			problem += r.describeOutage(v)
-		}
-		r.trace.Gap = r.blameAndKill(r.index[v.Silent], "completed no final %s within %v after the faults "+
-			"ended: it %s", r.workload.Final.F, patience, problem)
-	case v.Stalled != "" && stats.OK == 0:
-		r.trace.Gap = strings.TrimSpace("no operation succeeded\n" + stats.LastError)
-	case v.Stalled != "":
-		r.trace.Gap = strings.TrimSpace(fmt.Sprintf("no %s operation succeeded at any node within %v after "+
-			"the faults ended\n%s", v.Stalled, patience, stats.LastError))
-		if v.Stalled == history.CAS && !stats.Succeeded[history.CAS] {
-			r.trace.Gap += "\nhint: if the server has no compare-and-set, use --no-cas with molly live or simulate"
-		}
+	case v.Silent != "" || v.Stalled != "":
+		r.stalled(v, "")
 	default:
 		if answer := r.finalErrors[v.Refusing]; answer != "" {
 			who := "it"
@@ -98,23 +79,38 @@ func (r *run) judge() {
 			v.Warning += fmt.Sprintf(" (seed %d)", r.Seed)
 		}
 		stats.Warning, stats.Stable = v.Warning, r.stableLatencies()
-	}
-	// In virtual time, a slow machine cannot be the reason.
-	if r.Simulate && r.trace.Stats.Faults > 0 && r.trace.Gap != "" && v.Silent+v.Stalled != "" {
-		r.trace.Violation, r.trace.Gap = &Violation{Kind: NoProgress, Text: r.trace.Gap}, ""
+		r.updateEveryNode(audit, v)
 	}
 }
 
-// describeOutage lists the other nodes that do not serve, because v.Silent may be a follower that
-// also refuses clients without faults.
-func (r *run) describeOutage(v workload.Verdict) (text string) {
-	for _, node := range v.NotServing {
-		if node != v.Silent {
-			text += "\n" + node + " " + cmp.Or(r.finalErrors[node], "did not answer")
+// recovering returns the nodes whose refusal of a final read may be due to a fault: those that have
+// been restarted, or have served before.
+func (r *run) recovering() (names []string) {
+	if r.trace.Stats.Faults == 0 {
+		return nil
+	}
+	for n, name := range r.names {
+		restarts := func(in Input) bool { return in.Restarts() && slices.Contains(in.Targets(r.Config), n) }
+		if r.trace.Stats.Served[name] || slices.ContainsFunc(r.trace.Inputs, restarts) {
+			names = append(names, name)
 		}
 	}
-	return text + fmt.Sprintf("\nthe nodes that serve requests are down from %d to %d",
-		r.Serving, v.Serving)
+	return names
+}
+
+// updateEveryNode ends a passing run. It looks for a node that answers reads but no updates.
+func (r *run) updateEveryNode(audit workload.Audit, v workload.Verdict) {
+	if r.crashed() { // an update may rightly wait for that node
+		return
+	}
+	stats, before := &r.trace.Stats, r.trace.Stats
+	f, silent := audit.Unanswered()
+	// These updates would inflate the messages per operation of a large cluster, and may rightly fail.
+	stats.Messages, stats.ServiceMessages, stats.LastError = before.Messages, before.ServiceMessages, before.LastError
+	if silent != nil && !r.stopped() {
+		v.Silent, v.NotServing = silent[0], silent
+		r.stalled(v, f)
+	}
 }
 
 // diagnose adds its diagnosis to an anomaly. No later problem replaces the anomaly.
@@ -138,7 +134,7 @@ func (r *run) salvage() {
 	total, began := len(r.history.Operations()), time.Now()
 	for n := 0; r.trace.Violation == nil && n < total && time.Since(began) < patience; {
 		n = min(2*n+64, total)
-		r.checkPrefix(n, func(f func()) { f() })
+		r.checkPrefix(n, r.workload.Check)
 	}
 	if r.trace.Violation != nil {
 		r.err = nil
@@ -146,7 +142,7 @@ func (r *run) salvage() {
 }
 
 // checkPrefix reports an anomaly among the first n operations, as they were when the next began.
-func (r *run) checkPrefix(n int, compute func(func())) {
+func (r *run) checkPrefix(n int, checker workload.Checker) {
 	all := r.history.Operations()
 	ops := slices.Clone(all[:n])
 	for i := range ops {
@@ -154,8 +150,7 @@ func (r *run) checkPrefix(n int, compute func(func())) {
 			ops[i].Outcome = history.Unknown
 		}
 	}
-	var a *check.Anomaly
-	compute(func() { a, _ = r.workload.Check(workload.History{Ops: ops, Models: r.Models()}) })
+	a, _ := checker(workload.History{Ops: ops, Models: r.Models()})
 	if a != nil && r.trace.Violation == nil {
 		r.report(a, false)
 	}
@@ -164,7 +159,7 @@ func (r *run) checkPrefix(n int, compute func(func())) {
 // unavailable returns an anomaly if too few operations succeeded. It prefers one of the workload.
 func (r *run) unavailable() *check.Anomaly {
 	ops, ok := r.history.Operations(), r.trace.Stats.OK
-	total := len(ops) - r.lostReplies // the nodes are not to blame for those
+	total := len(ops)
 	if total == 0 || float64(ok)/float64(total) >= r.Availability {
 		return nil
 	}
@@ -246,22 +241,31 @@ func (s subject) SleepUntil(t time.Duration) {
 	s.run.sleepUntil(t)
 }
 
-func (s subject) Compute(f func()) {
-	if s.run.Exact() {
-		f()
-		return
+// Compute does not wait for the checker once the context has ended.
+func (s subject) Compute(f workload.Checker, h workload.History) (*check.Anomaly, error) {
+	r := s.run
+	if r.Exact() {
+		return f(h)
 	}
+	var anomaly *check.Anomaly
+	var undecided error
 	done := make(chan struct{})
-	go func() { defer close(done); f() }()
-	for !s.run.stopped() {
+	go func() { defer close(done); anomaly, undecided = f(h) }()
+	for {
 		select {
 		case <-done:
-			return
+			return anomaly, undecided
+		case <-r.ctx.Done():
+			r.err = context.Cause(r.ctx)
+			r.accept() // the abandoned checker still counts its findings
+			return nil, r.err
 		case <-time.After(time.Microsecond): // f finishes first if a test has replaced the clock
-			s.run.sleepUntil(s.run.now() + time.Millisecond)
+			if r.stopped() {
+				time.Sleep(time.Millisecond)
+			}
+			r.sleepUntil(r.now() + time.Millisecond)
 		}
 	}
-	<-done
 }
 
 func (s subject) Invoke(requests []workload.Request) []workload.Response {

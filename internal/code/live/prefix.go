@@ -9,6 +9,18 @@ import (
 	"molly/internal/code/live/workload"
 )
 
+// WithoutUnused returns the trace without the inputs that had not begun when the run ended, or nil if
+// there are none.
+func (t *Trace) WithoutUnused() *Trace {
+	occurred, used := t.Occurred(), *t
+	used.Inputs = slices.DeleteFunc(slices.Clone(t.Inputs), func(in Input) bool { return !occurred[in.ID] })
+	if len(used.Inputs) == len(t.Inputs) {
+		return nil
+	}
+	used.Rates = nil
+	return &used
+}
+
 // Prefix returns the run as it was when its last witness completed, with the violation that the
 // workload's checker finds in that history. It returns nil if no input would be removed, or if there is
 // no such violation: the order of two transactions, for example, may show only in a later read.
@@ -17,7 +29,7 @@ func (t *Trace) Prefix() *Trace {
 	prefix := &Trace{
 		Config: t.Config, Expected: t.Expected, Inputs: t.Leading(), Events: t.Events[:end:end], IsPrefix: true,
 	}
-	if len(prefix.Inputs) == len(t.Inputs) {
+	if len(prefix.Inputs) == len(t.Inputs) || len(t.Violation.Witnesses) == 0 {
 		return nil
 	}
 	w := workload.Find(t.Config.Workload)
@@ -43,6 +55,7 @@ func (t *Trace) Prefix() *Trace {
 // Operation.Call.
 func (t *Trace) history(w *workload.Workload) (ops []history.Operation, invocations map[int]int, ok bool) {
 	var h history.History
+	var received []history.Operation
 	inputs, invocations := ByID(t.Inputs), map[int]int{}
 	for i, e := range t.Events {
 		if e.Kind != Invoke && e.Kind != Complete {
@@ -58,7 +71,7 @@ func (t *Trace) history(w *workload.Workload) (ops []history.Operation, invocati
 		}
 		event := history.Event{Type: history.Type(e.Text), ID: strconv.Itoa(in.ID), Value: e.Body}
 		if e.Kind == Invoke {
-			op, _ := w.Request(*in.Op, actor, h.Operations())
+			op, _ := w.Request(*in.Op, actor, received)
 			if op.String() != e.Text { // another release has recorded it
 				return nil, nil, false
 			}
@@ -70,6 +83,8 @@ func (t *Trace) history(w *workload.Workload) (ops []history.Operation, invocati
 		}
 		if e.Kind == Invoke {
 			invocations[op.Call] = i
+		} else if !e.ReplyLost {
+			received = append(received, op)
 		}
 	}
 	return h.Operations(), invocations, true

@@ -20,6 +20,7 @@ type run struct {
 	ctx      context.Context
 	backend  Backend
 	workload *workload.Workload
+	strict   *workload.Workload // the same, but it accepts no finding
 	accepted *check.Acceptance
 	trace    *Trace
 	err      error
@@ -53,10 +54,10 @@ type run struct {
 	clientNamed map[string]*client
 	outstanding int // requests
 	history     history.History
-	invocations map[int]int       // by Operation.Call: the index of its event
-	finalErrors map[string]string // by node: the latest error reply to a final read
-	delivered   int               // lines, which numbers them
-	lostReplies int
+	invocations map[int]int         // by Operation.Call: the index of its event
+	finalErrors map[string]string   // by node: the latest error reply to a final read
+	delivered   int                 // lines, which numbers them
+	received    []history.Operation // the completed operations whose results the clients know
 }
 
 type status int
@@ -157,8 +158,8 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		backend.Close()
 		return nil, err
 	}
-	r.accepted = &check.Acceptance{Kinds: c.Accept}
-	r.workload = r.workload.Accepting(r.accepted)
+	r.strict = r.workload
+	r.accept()
 	for _, pattern := range c.LogEvents {
 		r.patterns = append(r.patterns, regexp.MustCompile(pattern))
 	}
@@ -241,7 +242,9 @@ func (r *run) followClock() {
 	// A long run would hide a gross bug until its end, and make each of its replays as long.
 	const early = 1000
 	if r.await(last, func() bool { return len(r.history.Operations()) > early }) {
-		r.checkPrefix(early, subject{r}.Compute)
+		r.checkPrefix(early, func(h workload.History) (*check.Anomaly, error) {
+			return subject{r}.Compute(r.workload.Check, h)
+		})
 	}
 	r.sleepUntil(last)
 }

@@ -27,8 +27,8 @@ type Trace struct {
 	Inputs []Input `json:"-"`
 	Events []Event `json:"-"`
 	Stats  Stats   `json:"-"`
-	// Stall is the violation that Gap becomes if it recurs in replays.
-	Stall *Violation `json:"-"`
+	// Stall has the violation that Gap becomes if other runs confirm it.
+	Stall *Stall `json:"-"`
 	// IsPrefix marks the result of Prefix, which lacks the end of a run.
 	IsPrefix bool `json:"-"`
 	// scheduled has, for each event of an ordered replay, its time on the clock of the script.
@@ -146,7 +146,8 @@ type Event struct {
 	Error string          `json:"error,omitempty"` // the text of an error reply, in a Complete event
 	// Stale marks the Send of an answer that a service has taken from an old version of the key.
 	Stale bool `json:"stale,omitempty"`
-	// ReplyLost marks the Complete of an operation whose reply ReplyLoss has dropped.
+	// ReplyLost marks the Complete of an operation whose reply ReplyLoss has withheld from the client.
+	// In traces of release 0.15.0, the outcome is then unknown.
 	ReplyLost bool `json:"reply_lost,omitempty"`
 }
 

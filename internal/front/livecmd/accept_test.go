@@ -58,8 +58,10 @@ func TestStaleReadsPassOnlyIfAccepted(t *testing.T) {
 		t.Errorf("the counts are lost:\n%s", output)
 	}
 	expect(t, "merge shards --json", 0, `"accepted":{"stale-read":`)
-	// A write that shows only after the next one is not lost.
-	expect(t, line+" --runs 1 --bin "+shell.Quote(program+" --wait --lazy"), 0, "other than stale-read")
+	// A write that shows only after the next one is not lost, but the nodes have not converged either.
+	line += " --runs 1 --bin " + shell.Quote(program+" --wait --lazy")
+	expect(t, line, 1, "diverged: ", "the update was not lost")
+	expect(t, line+" --accept-finding stale-read,diverged", 0, "other than diverged or stale-read")
 }
 
 func TestAcceptedLossIsCounted(t *testing.T) {

@@ -19,13 +19,13 @@ func TestLostServiceAnswerRevealsRepeatedUpdate(t *testing.T) {
 	expect(t, line+",service-delay,reply-loss --bin "+shell.Quote(program+" --once"), 0, "No violation found.")
 }
 
-func TestLostRepliesAreIndefinite(t *testing.T) {
+func TestLostRepliesAreStillChecked(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	t.Chdir(t.TempDir())
 	const line = patient + "-w echo --nodes 1 --runs 1 --rate 200 --bin 'SELF node echo correct' --nemesis "
 	expect(t, line+"reply-loss --availability total --store store", 0, "No violation found.")
 	if runtime.GOOS != "windows" { // links need a privilege
-		expect(t, "trace store/latest/run.live", 0, "unknown (reply lost)")
+		expect(t, "trace store/latest/run.live", 0, `" (reply lost)`)
 	}
 	expect(t, line+"reply-loss --bin 'SELF node echo wrong' --no-minimize", 1, "wrong-echo")
 	expect(t, line+"service-loss", 3, "struck no message to or from a service")

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"molly/history"
+	"molly/internal/code/live/check"
 	"molly/internal/code/live/wasm"
 	"molly/internal/code/live/workload"
 	"molly/node"
@@ -68,8 +69,11 @@ func (s *subject) program(name string) *programNode {
 func (s *subject) Operations() []history.Operation { return s.operations(s.world) }
 func (s *subject) Now() time.Duration              { return s.now }
 func (s *subject) Stopped() bool                   { return s.world.Err() != nil || s.world.Violation() != nil }
-func (s *subject) Compute(f func())                { f() }
 func (s *subject) BeginRound()                     { s.beStale(s.workload.Converges) }
+
+func (s *subject) Compute(f workload.Checker, h workload.History) (*check.Anomaly, error) {
+	return f(h)
+}
 
 // lastError returns a line with an error reply of one of the nodes, or "".
 func (s *subject) lastError(names ...string) string {

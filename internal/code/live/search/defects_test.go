@@ -238,14 +238,15 @@ func TestSkippedOperationsAreReported(t *testing.T) {
 	})
 }
 
-// slowFollower loses the requests to n1 after the workload has ended, except the first.
+// slowFollower loses the reads at n1 after the workload has ended, except the first.
 type slowFollower struct {
 	live.Backend
 	requests int
 }
 
 func (s *slowFollower) Send(node int, line []byte) error {
-	if node == 1 && s.Now() > 3*time.Second && strings.Contains(string(line), `"src":"c`) {
+	if node == 1 && s.Now() > 3*time.Second && strings.Contains(string(line), `"src":"c`) &&
+		strings.Contains(string(line), `"type":"read"`) {
 		s.requests++
 		if s.requests > 1 {
 			return nil

@@ -73,6 +73,7 @@ type Result struct {
 	Exhausted bool
 
 	slowest *live.Trace // the passing run that has repeated its final reads the longest, or nil
+	serving *int        // the result of countServing, once a run has needed it
 }
 
 // InconclusiveRun is a run that neither failed nor passed.
@@ -201,6 +202,28 @@ func (e *Engine) countServing(ctx context.Context, c live.Config) int {
 	return t.Stats.Serving
 }
 
+// requireServing repeats a passing run in which fewer nodes have served than do without faults, and
+// waits for as many. In real time, the count takes all of Settle, so a search only makes it on demand.
+func (e *Engine) requireServing(ctx context.Context, t *live.Trace, r *Result) (*live.Trace, error) {
+	c := t.Config
+	someRefuse := 0 < t.Stats.Serving && t.Stats.Serving < c.Nodes
+	if t.Violation != nil || t.Gap != "" || t.Stats.Faults == 0 || !someRefuse || c.Simulate {
+		return t, nil
+	}
+	if r.serving == nil {
+		r.serving = new(e.countServing(ctx, c))
+	}
+	c.Serving = *r.serving
+	if t.Stats.Serving >= c.Serving {
+		return t, nil
+	}
+	replay, err := e.replay(ctx, c, t.Inputs, t.Script(t.Inputs))
+	if slow := slowStart(err, c); slow != nil {
+		return unstarted(c, t.Inputs, slow), nil
+	}
+	return replay, err
+}
+
 type runner func(live.Config) (*live.Trace, error)
 
 func (e *Engine) runner(ctx context.Context, inputs []live.Input) runner {
@@ -224,12 +247,8 @@ func (e *Engine) try(
 	if slow := slowStart(err, c); slow != nil {
 		t, err = e.restart(ctx, c, inputs, slow, r.Runs > 0, o.KeepGoing)
 	}
-	if err == nil && t.Violation != nil && t.Violation.Kind == live.NoProgress {
-		// The faults are only to blame if the system works without them.
-		ops := slices.DeleteFunc(slices.Clone(t.Inputs), func(in live.Input) bool { return in.Op == nil })
-		if control, err := e.replay(ctx, t.Config, ops, nil); err == nil && control.Gap != "" {
-			t = control
-		}
+	if err == nil {
+		t, err = e.requireServing(ctx, t, r)
 	}
 	// Overlapping faults may keep a cluster down for a whole run. The campaign still needs a success.
 	if err == nil && t.Violation == nil && t.Stats.OK == 0 && c.Idle == 0 && !c.Simulate && !overlap(t.Inputs) {

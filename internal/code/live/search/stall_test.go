@@ -62,7 +62,7 @@ func TestOnlyARecurringStallIsAViolation(t *testing.T) {
 	}{
 		"one node":      {deafening{nodes: []int{1}}, always, live.NoProgress},
 		"once":          {deafening{nodes: []int{1}}, 1, "inconclusive"},
-		"in one replay": {deafening{nodes: []int{1}}, 2, "inconclusive"},
+		"in one replay": {deafening{nodes: []int{1}}, 3, "inconclusive"},
 		"all nodes":     {deafening{nodes: []int{0, 1, 2}}, always, "inconclusive"},
 		"runnable":      {deafening{nodes: []int{1}, runnable: true}, always, "inconclusive"},
 		"reading":       {deafening{nodes: []int{1}, reading: true}, always, "inconclusive"},

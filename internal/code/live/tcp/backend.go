@@ -313,6 +313,12 @@ func (b *backend) Pause(node int, paused bool) (err error) {
 	return err
 }
 
+// Runnable implements live.ThreadMeter.
+func (b *backend) Runnable(node int) bool {
+	busy := func(s *server) bool { return s.Busy(nil) }
+	return b.Backend.Runnable(node) || slices.ContainsFunc(b.hosts[node].servers, busy)
+}
+
 func (b *backend) SetCuts(cut [][]bool) {
 	links := map[link]bool{}
 	for from, row := range cut {

@@ -51,6 +51,7 @@ func (w *Workload) ValidateAccepted(kinds []string) error {
 // their numbers in accepted.
 func (w *Workload) Accepting(accepted *check.Acceptance) *Workload {
 	lenient := *w
+	lenient.lags = accepted.Has(check.StaleRead)
 	lenient.Check = func(h History) (*check.Anomaly, error) {
 		h.Accepted, accepted.Counts = accepted, nil
 		return w.Check(h)
@@ -65,68 +66,47 @@ func checkRegisters(h History) (*check.Anomaly, error) {
 	return check.Registers(h.Ops)
 }
 
-// RunAccepting is Run for a Workload from Accepting. It continues after an accepted failure to
-// converge, and does not take a write for lost that the next update brings to light.
+// RunAccepting is Run for a Workload from Accepting. It continues after an accepted failure to converge.
 func (a Audit) RunAccepting(accepted *check.Acceptance) Verdict {
-	for _, op := range a.Operations() {
+	ops := a.Operations()
+	for _, op := range ops {
 		accepted.Audited = max(accepted.Audited, op.Call)
 	}
-	flushed := map[string]bool{} // by key
-	for {
-		v := a.Run()
-		switch found := v.Anomaly; {
-		case found == nil || !found.Transient || a.Stopped():
-			return v
-		case accepted.Has(found.Kind) && !accepted.Settled:
-			accepted.Settled = true
-		case accepted.Has(check.StaleRead) && !flushed[found.Key]:
-			flushed[found.Key] = true
-			if !a.flush(found) {
-				v.Anomaly.Text += "\nno later write succeeded, so a node may still hold the update without applying it"
-				return v
-			}
-		default:
-			return v
-		}
+	v := a.run(ops)
+	if found := v.Anomaly; found != nil && found.Transient && accepted.Has(found.Kind) {
+		accepted.Settled = true
+		v = a.run(ops)
 	}
+	if v.Anomaly != nil && v.Anomaly.Kind == check.LostWrite && accepted.Has(check.StaleRead) {
+		return a.classifyLoss(v, ops, accepted)
+	}
+	return v
 }
 
-// flush sends updates that change no key of the history, and reports whether a write succeeded. See
-// writeAgain for the reason.
-func (a Audit) flush(found *check.Anomaly) (written bool) {
-	unused, hasCAS := 0, false
-	for _, op := range a.Operations() {
+// classifyLoss tells a lost write from one that the nodes hold without applying it; see writeAgain.
+// It writes one unused key, which cannot restore a value that no node has. The nodes have stayed stale
+// in either case, so the finding remains, but as check.Diverged if the value comes back.
+func (a Audit) classifyLoss(v Verdict, ops []history.Operation, accepted *check.Acceptance) Verdict {
+	unused := 0
+	for _, op := range ops {
 		key, _ := strconv.Atoi(op.Key) // the keys of the workload are numbers
 		unused = max(unused, key+1)
-		hasCAS = hasCAS || op.F == history.CAS
 	}
-	id, deadline := MaxID, a.giveUp()
-	a.retry(deadline, func() bool {
-		last := a.Now() >= deadline
-		for _, node := range a.Running() {
-			id--
-			write := Op{history.Write, encode(unused), encode(Value(id))}
-			if a.Invoke([]Request{{node, write}})[0].Outcome != history.OK {
-				continue
-			}
-			written = true
-			if hasCAS && !a.lacks(history.CAS) {
-				a.touch(node, found)
-			}
-			break
-		}
-		return written || last
-	})
-	return written
-}
-
-// touch sends a cas from the missed value to itself, which reaches the shard of its key.
-func (a Audit) touch(node string, found *check.Anomaly) {
-	for _, op := range slices.Backward(found.Ops) {
-		if op.F != history.Read {
-			missed := check.Decode[int](check.ValueAfter(op))
-			a.Invoke([]Request{{node, Op{history.CAS, readOf(found.Key).Key, encode([]int{missed, missed})}}})
-			return
-		}
+	if !a.writeAgain(encode(unused)) {
+		v.Anomaly.Text += "\nno later write succeeded, so a node may still hold the update without applying it"
+		return v
 	}
+	accepted.Settled = true
+	switch after := a.run(ops); {
+	case after.Anomaly != nil && after.Anomaly.Kind != check.Diverged:
+		return after
+	case after.Anomaly == nil && !after.passed(): // the value may not have been read
+		return v
+	case accepted.Has(check.Diverged):
+		accepted.Filter(&check.Anomaly{Kind: check.Diverged}) // counts it
+		return after
+	}
+	v.Anomaly.Kind = check.Diverged
+	v.Anomaly.Text += "\nthe update was not lost: a node applied it after a write to another key"
+	return v
 }

@@ -22,8 +22,8 @@ type Subject interface {
 	Operations() []history.Operation
 	Now() time.Duration
 	SleepUntil(time.Duration)
-	// Compute calls f, which may take long. Nodes that run in real time keep communicating.
-	Compute(f func())
+	// Compute calls a checker, which may take long. Nodes that run in real time keep communicating.
+	Compute(Checker, History) (*check.Anomaly, error)
 	// Stopped reports that the run has ended for another reason, which voids the Verdict.
 	Stopped() bool
 }
@@ -59,6 +59,9 @@ type Audit struct {
 	Quiet bool
 	// Serving is the number of nodes that must complete a final read. The others may refuse.
 	Serving int
+	// Recovering names the nodes whose refusals may end. They are read again for all of Settle before
+	// they count as followers.
+	Recovering []string
 	// Maelstrom makes a lost commit a warning, because Maelstrom's checker accepts it.
 	Maelstrom bool
 	// Unsupported, if set, reports the optional functions that the system is known to lack.
@@ -93,18 +96,21 @@ func (v Verdict) passed() bool {
 }
 
 // Run returns the verdict.
-func (a Audit) Run() Verdict {
-	ops, deadline := a.Operations(), a.Now()+a.Settle
+func (a Audit) Run() Verdict { return a.run(a.Operations()) }
+
+// run audits the keys and functions of some operations.
+func (a Audit) run(ops []history.Operation) Verdict {
+	deadline := a.Now() + a.Settle
 	if a.Workload.Final.F == "" { // a custom workload without a final read
 		a.SleepUntil(deadline)
 		var v Verdict
-		a.Compute(func() { v.Anomaly, v.Undecided = a.Workload.Check(History{Ops: ops}) })
+		v.Anomaly, v.Undecided = a.Compute(a.Workload.Check, History{Ops: ops})
 		return v
 	}
 	reads := a.Workload.finalReads(ops)
 	if a.Quiet {
 		a.wait(deadline)
-		if !a.Workload.Converges { // a consumer polls until it has caught up
+		if !a.Workload.Eventual() { // a consumer polls until it has caught up
 			deadline = a.Now() + a.Settle
 		}
 	}
@@ -124,11 +130,7 @@ func (a Audit) Run() Verdict {
 		v.Rereading = max(v.Rereading, rereading)
 	}
 	if v.passed() {
-		v.Stalled = a.Probe(func(f string) bool {
-			return slices.ContainsFunc(ops, func(op history.Operation) bool {
-				return op.F == f || op.F == history.CAS // which needs the write
-			})
-		})
+		v.Stalled = a.Probe(invokedIn(ops))
 	}
 	return v
 }
@@ -225,7 +227,7 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		}
 		v = Verdict{}
 		lost, granted := a.backlog()
-		settled := began >= converged+granted || (a.Quiet && a.Workload.Converges)
+		settled := began >= converged+granted || (a.Quiet && a.Workload.Eventual())
 		last := began >= deadline+granted
 		h := a.finalHistory(&v, nodes, readings, silent)
 		for _, node := range slices.Backward(silent) {
@@ -240,13 +242,15 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		}
 		if anomaly == nil {
 			previous = ""
-			if lagged && a.Workload.Converges {
+			if lagged && a.Workload.Eventual() {
 				v.Rereading = began - first
 			}
 			if undecided != nil {
 				v = Verdict{Undecided: undecided}
 			}
-			return undecided != nil || v.passed() || last
+			recovering := func(node string) bool { return slices.Contains(a.Recovering, node) }
+			awaited := began < converged && slices.ContainsFunc(v.NotServing, recovering)
+			return undecided != nil || (v.passed() && !awaited) || last
 		}
 		// A backlog inside a node shows only in reads that still change.
 		size := outputSize(h.Final)
@@ -290,7 +294,7 @@ func (a Audit) finalHistory(v *Verdict, nodes []string, readings [][]reading, si
 // checkHistory runs the workload's checker. A legal anomaly is not returned: it becomes a warning in
 // v once the nodes have had time to settle.
 func (a Audit) checkHistory(v *Verdict, h History, settled bool) (anomaly *check.Anomaly, undecided error) {
-	a.Compute(func() { anomaly, undecided = a.Workload.Check(h) })
+	anomaly, undecided = a.Compute(a.Workload.Check, h)
 	if anomaly != nil && anomaly.Kind == check.LostCommit && a.Maelstrom {
 		anomaly.Legal = true
 		anomaly.Text += "; Maelstrom accepts this, but molly live does not"
@@ -400,35 +404,4 @@ func (r *reading) record(result history.Operation) (advanced bool) {
 		advanced, r.op, r.done = more && !slices.Equal(rest.Value, r.op.Value), rest, !more
 	}
 	return advanced
-}
-
-// Probe tries the wanted updates at one node after another, for up to Settle. It returns "" once a
-// node has completed them all, and otherwise the furthest function that failed.
-func (a Audit) Probe(wanted func(f string) bool) (stalled string) {
-	if a.Workload.updates == nil {
-		return ""
-	}
-	id, furthest, deadline := MaxID, 0, a.giveUp()
-	a.retry(deadline, func() bool {
-		last := a.Now() >= deadline
-		return slices.ContainsFunc(a.Running(), func(node string) bool {
-			id--
-			for i, op := range a.Workload.updates(Value(id)) {
-				if a.Stopped() || !wanted(op.F) || a.lacks(op.F) {
-					continue
-				}
-				// The reply may be the first to show that the function is not supported.
-				if a.Invoke([]Request{{node, op}})[0].Outcome == history.OK || a.lacks(op.F) {
-					continue
-				}
-				if i >= furthest {
-					furthest, stalled = i, op.F
-				}
-				return false
-			}
-			stalled = ""
-			return true
-		}) || last
-	})
-	return stalled
 }

@@ -31,7 +31,7 @@ func (a Audit) Diagnose(anomaly *check.Anomaly) string {
 	if !reappeared(missed, late, a.Operations()) {
 		stale += " after another update"
 	}
-	written := lagging(current, old) && a.writeAgain(late.Key, missed)
+	written := lagging(current, old) && a.nudge(late.Key, missed)
 	if written {
 		current = a.readAgain(late.Key, old)
 	}
@@ -155,29 +155,37 @@ func (a Audit) readAgain(key string, old history.Value) (current map[string]hist
 	return current
 }
 
-// writeAgain sends updates that cannot change a key, and reports whether one succeeded within Settle.
-// A server may hold a write that it applies only with the next one, as a new Raft leader does if it
-// commits no entry of its own term.
-func (a Audit) writeAgain(key string, missed history.Value) (written bool) {
+// nudge sends updates that cannot change a key, and reports whether one succeeded. They may repair a
+// node, so they only serve to describe a violation.
+func (a Audit) nudge(key string, missed history.Value) (written bool) {
 	other := encode(0)
 	if key == string(other) {
 		other = encode(1)
 	}
+	if !slices.ContainsFunc(a.Operations(), func(op history.Operation) bool { return op.F == history.CAS }) {
+		return a.writeAgain(other)
+	}
 	// A store with a log for each shard needs an update of the same key.
 	same := Op{history.CAS, readOf(key).Key, encode([]json.RawMessage{[]byte(missed), []byte(missed)})}
-	hasCAS := slices.ContainsFunc(a.Operations(), func(op history.Operation) bool { return op.F == history.CAS })
+	return a.writeAgain(other, same)
+}
+
+// writeAgain writes a key at each node, followed by other operations, and reports whether a write
+// succeeded within Settle. A server may hold a write that it applies only with the next one, as a new
+// Raft leader does if it commits no entry of its own term.
+func (a Audit) writeAgain(key json.RawMessage, then ...Op) (written bool) {
 	id, deadline := MaxID, a.giveUp()
 	a.retry(deadline, func() bool {
 		last := a.Now() >= deadline
 		for _, node := range a.Running() {
 			id--
-			write := Op{history.Write, other, encode(Value(id))}
+			write := Op{history.Write, key, encode(Value(id))}
 			if a.Invoke([]Request{{node, write}})[0].Outcome != history.OK {
 				continue
 			}
 			written = true
-			if hasCAS {
-				a.Invoke([]Request{{node, same}})
+			for _, op := range then {
+				a.Invoke([]Request{{node, op}})
 			}
 		}
 		return written || last

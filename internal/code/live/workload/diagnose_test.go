@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"molly/history"
+	"molly/internal/code/live/check"
 )
 
 // replicas is a Subject with the nodes n0 and n1, whose reads a function answers.
@@ -24,8 +25,9 @@ func (r *replicas) BeginRound()                     {}
 func (r *replicas) Operations() []history.Operation { return r.history.Operations() }
 func (r *replicas) Now() time.Duration              { return r.now }
 func (r *replicas) SleepUntil(t time.Duration)      { r.now = t }
-func (r *replicas) Compute(f func())                { f() }
 func (r *replicas) Stopped() bool                   { return false }
+
+func (r *replicas) Compute(f Checker, h History) (*check.Anomaly, error) { return f(h) }
 
 func (r *replicas) Invoke(requests []Request) (responses []Response) {
 	for _, q := range requests {

@@ -36,6 +36,9 @@ type History struct {
 	Accepted *check.Acceptance // set by the Check of Accepting
 }
 
+// A Checker returns an anomaly, or nil. It returns an error if it cannot decide.
+type Checker func(History) (*check.Anomaly, error)
+
 // Workload is a kind of service under test.
 type Workload struct {
 	Name string
@@ -49,15 +52,18 @@ type Workload struct {
 	Sessions bool
 	// Unchecked marks a Check that accepts every history.
 	Unchecked bool
-	// Check returns an error if it cannot decide.
-	Check func(History) (*check.Anomaly, error)
+	Check     Checker
 
+	lags     bool // stale reads are accepted
 	generate func(*Generator) Op
 	readAll  func([]history.Operation) []finalRead // of the written keys
 	updates  func(value int) []Op                  // of each kind, which succeed in this order
 	calls    map[string]call
 	bind     func(op Op, client string, earlier []history.Operation) Op
 }
+
+// Eventual reports whether the first final reads may be stale, although time alone must make them current.
+func (w *Workload) Eventual() bool { return w.Converges || w.lags }
 
 // A call names the fields that carry the argument and the result of a function, if it has them.
 type call struct {
