@@ -1,7 +1,6 @@
 package live
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -35,9 +34,14 @@ type operation struct {
 // operations, latest first.
 func (t *Trace) Slice() Slice {
 	end := t.LastWitness()
+	if t.Violation == nil || len(t.Violation.Witnesses) == 0 {
+		s := Slice{End: end, trace: t}.Whole()
+		slices.Reverse(s.Operations)
+		return s
+	}
 	s := slicer{
 		Slice:     Slice{End: end, trace: t},
-		violation: cmp.Or(t.Violation, &Violation{}),
+		violation: t.Violation,
 		graph:     t.dependencies(end),
 		keys:      map[string]bool{},
 		selected:  map[int]bool{},
@@ -122,9 +126,9 @@ func (s *slicer) addDependencies() {
 func (s *slicer) addRestOfKeys() {
 	for _, op := range s.latestFirst() {
 		finalRead := s.trace.Events[op].Input == 0
-		later := s.Witnesses > 0 && op > s.Operations[0]
+		later := op > s.Operations[0]
 		onlyObserves := finalRead || (s.graph[op].ReadOnly && (later || s.violation.Transient))
-		if !onlyObserves && (s.Witnesses == 0 || s.hasKey(op)) {
+		if !onlyObserves && s.hasKey(op) {
 			s.add(op)
 		}
 	}

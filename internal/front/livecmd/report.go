@@ -87,7 +87,8 @@ func (r *report) outcome() error {
 	return r.err
 }
 
-func (r *report) document() nodejson.Live {
+// summary is the document without its failures, which take long to describe for a long run.
+func (r *report) summary() nodejson.Live {
 	doc := nodejson.Live{
 		Schema: nodejson.Schema, Workload: r.config.Workload, Nodes: r.config.Nodes,
 		Verdict: "passed", Reason: cli.Classify(r.err).Text, Failures: []nodejson.LiveFailure{},
@@ -102,6 +103,11 @@ func (r *report) document() nodejson.Live {
 	} else if r.search != nil && len(r.groups) == 0 {
 		doc.Search.Untried = untriedFaults(r.config, r.search.Stats, r.faults)
 	}
+	return doc
+}
+
+func (r *report) document() nodejson.Live {
+	doc := r.summary()
 	for _, g := range r.groups {
 		f := nodejson.LiveFailure{
 			Kind: g.Violation.Kind, Text: g.Violation.Text, Seeds: g.seeds, Original: g.Original,

@@ -16,7 +16,7 @@ import (
 )
 
 func printReport(t *cli.Tool, r *report) {
-	doc := r.document()
+	doc := r.summary()
 	if s := doc.Search; s != nil {
 		noun := "node"
 		if r.config.Simulate {

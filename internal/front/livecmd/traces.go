@@ -15,6 +15,7 @@ import (
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/shell"
 	"molly/internal/base/textfile"
+	"molly/internal/base/within"
 	"molly/internal/code/live"
 	"molly/internal/code/live/cluster"
 	"molly/internal/code/live/search"
@@ -61,9 +62,16 @@ func (l *Traces) Read(file string) (command.LiveTrace, error) {
 	if err != nil {
 		return nil, err
 	}
-	t, err := live.Decode(text)
+	var invalid error
+	t, err := within.Context(l.tool.Context(), func() (t *live.Trace) {
+		t, invalid = live.Decode(text)
+		return t
+	})
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", file, err)
+		return nil, err
+	}
+	if invalid != nil {
+		return nil, fmt.Errorf("%s: %w", file, invalid)
 	}
 	if err := l.flags.apply(&t.Config); err != nil {
 		return nil, err
@@ -160,16 +168,19 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 	reportOf := func(f *search.Failure) *report {
 		return &report{config: c, groups: []*group{{Failure: f, seeds: []string{fmt.Sprint(c.Seed)}}}}
 	}
-	// A replay may not stop in time, for example while it checks a long history.
+	// The backstop prints this report if the work does not stop in time.
 	settle := func(r *report) {
-		if result.print(s.tool, r) == nil {
+		if ctx.Err() == nil && result.print(s.tool, r) == nil {
 			s.tool.Settle(cli.Inconclusive)
 		}
 	}
 	settle(reportOf(search.Unminimized(s.trace)))
+	var kept *group
 	e.Reduced = func(f *search.Failure) {
 		r := reportOf(f)
-		_ = k.save(r.groups[0]) // the last save reports errors
+		if k.save(r.groups[0]) == nil { // otherwise the last save reports the error
+			kept = r.groups[0]
+		}
 		settle(r)
 	}
 	failure, err := e.Minimize(ctx, s.trace)
@@ -180,9 +191,12 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 	}
 	r := reportOf(failure)
 	r.err = err
-	if failure.Minimality == search.NotReplayable {
+	switch {
+	case failure.Minimality == search.NotReplayable:
 		err = cli.Exit(cli.Inconclusive, "")
-	} else {
+	case ctx.Err() != nil && kept != nil && len(kept.Inputs) == len(failure.Inputs) && failure.Rates == nil:
+		r.groups[0].file = kept.file // saving a long trace again would delay the exit
+	default:
 		err = cmp.Or(k.save(r.groups[0]), err)
 	}
 	return cmp.Or(result.write(s.tool, r), err)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"molly/internal/base/within"
 	"molly/internal/code/live"
 )
 
@@ -16,10 +17,24 @@ func (r *reducer) tryExcerpts() {
 	if !r.maySpeculate(r.best, live.WallClock) {
 		return
 	}
-	fails := func(inputs []live.Input) bool { return !r.broken && r.attempt(inputs, live.WallClock, 1) }
 	for reduced := true; reduced && r.err == nil; {
-		reduced = slices.ContainsFunc(excerpts(r.best), fails)
+		best := r.best
+		var candidates [][]live.Input
+		candidates, r.err = within.Context(r.ctx, func() [][]live.Input { return excerpts(best) })
+		// A data race is likeliest in a burst, which is also cheap enough to repeat. Once the crash has
+		// proved flaky, excerpts with gaps would only cost time.
+		racy := mayBeDataRace(best)
+		reduced = racy && slices.ContainsFunc(candidates, func(c []live.Input) bool {
+			return duration(c) == 0 && r.tryExcerpt(c, confirmations)
+		})
+		if !reduced && !(racy && r.flaky) {
+			reduced = slices.ContainsFunc(candidates, func(c []live.Input) bool { return r.tryExcerpt(c, 1) })
+		}
 	}
+}
+
+func (r *reducer) tryExcerpt(inputs []live.Input, runs int) bool {
+	return !r.broken && r.attempt(inputs, live.WallClock, runs)
 }
 
 // maySpeculate reports whether speculative replays in a mode are worthwhile. A deterministic backend

@@ -1,9 +1,11 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"time"
 
+	"molly/internal/base/within"
 	"molly/internal/code/live"
 )
 
@@ -73,7 +75,7 @@ func (e *Engine) Assess(ctx context.Context, t *live.Trace) (*Failure, error) {
 	f := Unminimized(t)
 	r := e.newReducer(ctx, f, t)
 	r.exit = nil
-	m := r.assess(t.Config.Settle)
+	m := r.measureTrace(t, r.Replays)
 	if r.err != nil {
 		return f, r.err
 	}
@@ -138,16 +140,16 @@ func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration)
 	return r.err
 }
 
-// dropTrailing removes the inputs after the last witness, without a replay. A replay of a long trace
-// can take minutes, and may miss a race. An exact one does neither, so delta debugging makes that cut.
+// dropTrailing removes the inputs after a crash or the last witness, without a replay. A replay of a long
+// trace can take minutes, and may miss a race. An exact one does neither, so delta debugging makes that cut.
 func (r *reducer) dropTrailing() {
 	if r.best.Config.Exact() {
 		return
 	}
-	shortest := r.best
+	shortest := cmp.Or(r.best.WithoutUnused(), r.best)
 	// The checker may find an earlier anomaly in a prefix, so that more inputs trail.
 	for r.ctx.Err() == nil {
-		prefix := shortest.Prefix()
+		prefix, _ := within.Context(r.ctx, shortest.Prefix)
 		if prefix == nil || !reproduces(r.best, prefix) {
 			break
 		}

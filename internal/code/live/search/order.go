@@ -16,7 +16,8 @@ const maxOrderRuns = 24
 // the first output that a replay does not repeat, and keeps each change that repeats more.
 func (r *reducer) learnOrder() *live.Trace {
 	t, c := r.best, r.best.Config
-	if !c.Processes() || !r.maySpeculate(t, live.Ordered) {
+	// The replays run one handler at a time, so they are slow, and prevent data races.
+	if !c.Processes() || !r.maySpeculate(t, live.Ordered) || len(t.Inputs) >= longTrace || mayBeDataRace(t) {
 		return nil
 	}
 	c.Settle = candidateSettle(t)
@@ -43,3 +44,7 @@ func (r *reducer) learnOrder() *live.Trace {
 	}
 	return nil
 }
+
+// mayBeDataRace reports a crash that the language runtime or the kernel has detected, as they do if
+// two handlers change the same memory at once.
+func mayBeDataRace(t *live.Trace) bool { return t.Violation.Exit != nil && t.Violation.Exit.Runtime }

@@ -58,7 +58,7 @@ func (r *reducer) attempt(inputs []live.Input, mode live.Mode, runs int) bool {
 		r.tried[string(key)]++
 		t := r.run(inputs, mode, r.script(inputs, mode))
 		if t != nil && mode != live.Exact {
-			t = r.confirm(t, mode)
+			t = r.confirmUsed(t, mode)
 		}
 		if t != nil {
 			r.adopt(t)
@@ -68,10 +68,24 @@ func (r *reducer) attempt(inputs []live.Input, mode live.Mode, runs int) bool {
 	return false
 }
 
+// confirmUsed is confirm, first without the inputs that follow a crash. A race may need those as
+// further chances.
+func (r *reducer) confirmUsed(t *live.Trace, mode live.Mode) *live.Trace {
+	if used := t.WithoutUnused(); used != nil {
+		if replay := r.confirm(used, mode); replay != nil {
+			return replay
+		}
+	}
+	return r.confirm(t, mode)
+}
+
 // confirm replays a failing run in alternating modes, beginning with its own. It returns the first
 // replay that fails, or nil if the failure was luck.
 func (r *reducer) confirm(t *live.Trace, mode live.Mode) *live.Trace {
 	modes := r.modes(t.Config)
+	if mayBeDataRace(t) { // an ordered replay would prevent it
+		modes = []live.Mode{mode}
+	}
 	first := slices.Index(modes, mode)
 	for i := range confirmations {
 		mode := modes[(first+i)%len(modes)]
@@ -137,7 +151,7 @@ func (r *reducer) run(inputs []live.Input, mode live.Mode, script live.Script) *
 	r.say("minimizing (%s): %d inputs left after %d runs", mode, len(r.best.Inputs), r.failure.Runs)
 	c := r.best.Config
 	if c.Stalls && c.Settle < r.failure.Config.Settle { // a stalled node costs several timeouts
-		c.RequestTimeout = min(c.RequestTimeout, c.Settle)
+		c.RequestTimeout, c.Patience = min(c.RequestTimeout, c.Settle), 0
 	}
 	t, err := r.replay(r.ctx, c, inputs, script)
 	if errors.As(err, new(*live.NodeError)) {
@@ -148,7 +162,7 @@ func (r *reducer) run(inputs []live.Input, mode live.Mode, script live.Script) *
 		r.err = err
 		return nil
 	}
-	t.Config.RequestTimeout = r.best.Config.RequestTimeout
+	t.Config.RequestTimeout, t.Config.Patience = r.best.Config.RequestTimeout, r.best.Config.Patience
 	r.failure.Runs++
 	r.work += t.Stats.Work
 	if reproduces(r.best, t) && (r.exit == nil || r.exit.Matches(t.Violation.Exit)) {
