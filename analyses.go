@@ -346,7 +346,7 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 	}
 	r, err := coverage.Analyze(ctx, q.Program.Program, q.options(), o)
 	if r != nil {
-		q.settle(ctx, r.Verdict, Search{})
+		q.shareDoubts(ctx, r.Verdict)
 	}
 	return r, err
 }
@@ -371,7 +371,7 @@ func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result
 	o.Counterexample = cmp.Or(o.Counterexample, v)
 	r, err := repair.Search(ctx, q.Program.Program, q.options(), o)
 	if r != nil {
-		q.settle(ctx, r.Verdict, Search{})
+		q.shareDoubts(ctx, r.Verdict)
 		r.Verdict.Unproved = q.Choice != nil && q.Choice.Verdict.Unproved
 	}
 	return r, err

@@ -139,14 +139,23 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 
 // settle adds the doubts and the further warnings to a verdict under the bounds of q.
 func (q *Question) settle(ctx context.Context, v *Verdict, o Search) {
-	if q.Choice != nil && v.Kind == verify.Certified { // it stands for all runs that the choice covers
-		chosen := q.chosenVerdict(ctx)
-		v.Warnings, v.Doubts = chosen.Warnings, chosen.Doubts
+	if q.shareDoubts(ctx, v) {
 		return
 	}
 	runs := q.allRuns()
 	runs.Strategy = o.Strategy
 	doubt.Settle(ctx, q.Source().Program, &decide.Answer{Asked: runs, Verdict: v, Effort: q.effort})
+}
+
+// shareDoubts gives a certified verdict the doubts of the choice, if there is one, because it stands for all runs
+// that the choice covers.
+func (q *Question) shareDoubts(ctx context.Context, v *Verdict) (shared bool) {
+	if q.Choice == nil || v.Kind != verify.Certified {
+		return false
+	}
+	chosen := q.chosenVerdict(ctx)
+	v.Warnings, v.Doubts = chosen.Warnings, chosen.Doubts
+	return true
 }
 
 // ScenarioWarnings returns the warnings that put a counterexample in doubt, because its run shows a

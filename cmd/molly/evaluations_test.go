@@ -27,7 +27,7 @@ func TestEvaluations(t *testing.T) {
 		{"explain delivery/simple --omit a:b:1", 5, 1, 9},
 		{"hazard delivery/simple", 1, 1, 3},
 		{"count delivery/simple", 1, 1, 1},
-		{"test delivery/simple", 5, 5, 7}, // five expectations
+		{"test delivery/simple", 8, 5, 7}, // five expectations, and the doubts of those that pass
 	} {
 		census.Evaluators.Store(0)
 		census.Spaces.Store(0)

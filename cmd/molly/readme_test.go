@@ -401,7 +401,7 @@ func TestNamedTests(t *testing.T) {
 		"eval/internal/mutex", "internal/dev/sugar",
 		"internal/dev/laws", "explore", "node/session", "dedalus", "eval/circuit", "internal/base/cdcl",
 		"internal/decide/tolerance", "internal/facts/linear", "internal/explain/support",
-		"internal/decide", "internal/runs/guided", "internal/runs/machine", "history", "cmd/molly",
+		"internal/decide", "internal/warn", "internal/runs/guided", "internal/runs/machine", "history", "cmd/molly",
 	} {
 		files, err := filepath.Glob(filepath.Join("../..", room, "*_test.go"))
 		if err != nil {

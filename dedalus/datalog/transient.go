@@ -102,7 +102,10 @@ var nowhere = integerTerm(0)
 // observer adds a ghost helper.
 func (w *rewriter) observer(of RelID, purpose Purpose, types ...Type) RelID {
 	id := w.helper(of, purpose, types...)
-	w.Relations[id].Ghost, w.Relations[id].Purpose = true, purpose // it is no part of a timer that it observes
+	w.Relations[id].Ghost = true
+	if w.Relations[id].Purpose.OfTimer() { // it is no part of the timer that it observes
+		w.Relations[id].Purpose = SeenHelper
+	}
 	return id
 }
 

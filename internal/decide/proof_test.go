@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/decide/doubt"
 	"molly/internal/dev/tier"
 	"molly/verify"
 	"molly/verify/prove"
@@ -27,7 +28,9 @@ func TestClaimsRespectAGivenBound(t *testing.T) {
 		never("unasked", C) :- got(C), notin want(C);
 		sometimes("gives up") :- gives_up(_);`
 	for bound, reached := range map[string]bool{"eff=0": false, "eff=5": false, "eff=6": true, "eot=6": false, "eot=7": true} {
-		answer, err := decide.Decide(t.Context(), problemOf(t, "// molly: nodes=c,s "+bound+spec), decide.Options{Effort: 1})
+		text := "// molly: nodes=c,s " + bound + spec
+		source, _ := dedalus.ParseString("spec.ded", text)
+		answer, err := doubt.Decide(t.Context(), source, problemOf(t, text), decide.Options{Effort: 1})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -59,8 +62,8 @@ func TestAProofWithoutARecoveryTimeCertifiesNoBounds(t *testing.T) {
 			interrupt()
 		}
 	}})
-	if err != nil || a.Whole() == nil || a.WholeProof().Recovery != prove.UnknownRecovery || a.Verdict.Grade() != verify.GradePass {
-		t.Fatalf("got %+v, %v; want a pass with only Eventual", a, err)
+	if err != nil || a.Whole() == nil || a.WholeProof().Recovery != prove.UnknownRecovery || a.Verdict.Kind != verify.Certified {
+		t.Fatalf("got %+v, %v; want a proof with only Eventual", a, err)
 	}
 	if a.Verdict.Spec.EOT != 0 || a.RunBounds().EOT == 0 || a.Uncertified() == nil {
 		t.Errorf("the verdict has the bounds %v, and runs have %v", a.Verdict.Spec, a.RunBounds())

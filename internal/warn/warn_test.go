@@ -159,7 +159,8 @@ func TestADeadRuleIsADoubtOnlyWithoutAnInnocentReason(t *testing.T) {
 		got(N, K) :- ping(N, K);
 		wake("b")@3;
 		pong("a")@async :- %s;
-		never("pong") :- pong(N), notin say(N, _)@1;`
+		ack("b")@async :- pong(_N);
+		never("ack") :- ack(N), notin got(N, _);`
 	for body, want := range map[string][]string{
 		`got(N, K), K > K`:                     {"unreachable"},
 		`ping(N, _), wake(N)`:                  {"dropped"},

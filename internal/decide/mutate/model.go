@@ -17,6 +17,7 @@ import (
 	"molly/hazard"
 	"molly/hazard/solver"
 	"molly/internal/decide"
+	"molly/internal/decide/doubt"
 	"molly/internal/spec/obligation"
 	"molly/verify"
 )
@@ -65,13 +66,13 @@ func NewRunModel(ctx context.Context, p *dedalus.Program, o Options, faults []fa
 	return m, err
 }
 
-// Decide returns the verdict of the original program, as [decide.Verify] does. Its exact search is that of
+// Decide returns the verdict of the original program, as [doubt.Verify] does. Its exact search is that of
 // the mutants, whose limits follow from its size.
 func Decide(ctx context.Context, p *dedalus.Program, o verify.Options) (*verify.Verdict, error) {
 	problem := decide.Given(p.Datalog(), Options{Options: o}.model(nil))
 	problem.Strategy = verify.Symbolic
 	problem.Properties, problem.Earliest = true, true
-	return decide.Verify(ctx, problem)
+	return doubt.Verify(ctx, p, problem)
 }
 
 // Depth selects how much of a verdict [Check] computes.

@@ -99,7 +99,7 @@ func TestRows(t *testing.T) {
 			"loss":  "breaks progress with 1 fault",
 			"delay": "proved for all run lengths, recovers in 2 rounds",
 		}},
-		{"safety survives a break of progress", "// molly: eot=4 eff=2 nodes=a,b\n" + retry +
+		{"safety survives a break of progress", "// molly: eot=4 eff=2 nodes=a,b\n// lint:file-ignore forgotten a restart ends the retries\n" + retry +
 			`never("no invention", M) :- got(M), notin value(_, M);`, map[string]string{
 			"crashes=1": "breaks progress with 1 fault; safety is proved",
 			"restarts":  "breaks safety with 1 fault; progress is proved, if the node restarts",
@@ -365,7 +365,7 @@ func TestRowWithoutAProofIsLengthened(t *testing.T) {
 func TestWorkLimitLeavesACertifiedRow(t *testing.T) {
 	p, o := load(t, "agreement/raft")
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
-	c := check{Problem: row.Problem(o), how: decide.Options{Effort: 1, Least: &row.Spec}}
+	c := check{Problem: row.Problem(o), source: p, how: decide.Options{Effort: 1, Least: &row.Spec}}
 	found, err := c.decide(t.Context())
 	if err != nil || found.Verdict != Certified || !strings.Contains(found.Reason, "effort") || found.Spec.EOT < o.Spec.EOT {
 		t.Errorf("got %+v, %v", found, err)
