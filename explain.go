@@ -104,7 +104,7 @@ func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explaine
 // Subject describes q for package text, which prints results and the commands that reproduce them.
 func (q *Question) Subject() text.Subject {
 	return text.Subject{
-		Files: q.Program.Files, Include: q.Program.Include, Define: q.Program.Define, Own: q.Program.Settings(),
+		Files: q.Program.Files, Include: q.Program.Include, Define: q.Program.Define, Own: q.Program.Stated(),
 		Program: q.Datalog(), Spec: q.Spec, Nodes: q.Nodes, Outcomes: q.Outcomes,
 		Selected: q.Program.Selected(), Doubts: verify.DoubtsIn(q.Program.Program, q.Program.Warnings),
 		Unfinished: q.Unfinished != nil,

@@ -44,7 +44,8 @@ type Sources struct {
 	// Stdin is read for the file name "-".
 	Stdin io.Reader
 	// Define overrides the program's constants (const K = 3;). Each entry is NAME=VALUE, such as
-	// K=5 or Leader=b. An entry such as "role writer=w1,w2" overrides the nodes of a role.
+	// K=5 or Leader=b. An entry such as "role writer=w1,w2" overrides the nodes of a role, and one such as
+	// "accept-doubt unread,no-match" accepts doubts.
 	Define []string
 	// Overlay replaces the contents of files, such as with an editor's unsaved buffers. The keys
 	// are absolute paths with symbolic links resolved.
@@ -146,6 +147,14 @@ func (s Sources) loader(ctx context.Context) (dedalus.Loader, error) {
 			if err := defineRole(l.Roles, text); err != nil {
 				return l, err
 			}
+			continue
+		}
+		if list, accepts := strings.CutPrefix(text, dedalus.AcceptPrefix); accepts {
+			codes, err := dedalus.ParseDoubts(list)
+			if err != nil {
+				return l, &DefinitionError{text, err.Error()}
+			}
+			l.Accepted = append(l.Accepted, codes...)
 			continue
 		}
 		name, value, ok := strings.Cut(text, "=")

@@ -87,6 +87,7 @@ var allCodes = []Code{
 	{"invariant", Error, "missing or mismatched pre and post", Doubt, ByText},
 	{"key-conflict", Warning, "several values for one key of a keyed relation", Doubt, ByRuns},
 	{"latched", Warning, "a persisted violation flag that never could replace", Harmless, ByText},
+	{"late-message", Warning, "a proof that rests on the unstated assumption that messages take one round", Doubt, ByCommands},
 	{"linearizable", Error, "an invalid linearizable declaration, object or history", Fatal, ByText},
 	{"lost-history", Warning, "history that an invariant needs but that is not kept", Doubt, ByText},
 	{"may", Error, "an invalid optional input", Fatal, ByText},

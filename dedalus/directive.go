@@ -22,10 +22,13 @@ type directives struct {
 	settings Settings
 	roles    ast.Roles           // the overrides of roles
 	language int                 // 0 if no directive sets it
+	accepted []string            // the codes of accepted doubts
 	set      map[string]ast.Span // where each key was first set
 }
 
-func keyList() string { return "the keys are " + numeral.And(append(SettingKeys(), roleKey)) }
+func keyList() string {
+	return "the keys are " + numeral.And(append(SettingKeys(), roleKey, AcceptKey))
+}
 
 // read parses the directives among a file's comments.
 func (d *directives) read(r *report.Reporter, comments []syntax.Token) {
@@ -156,9 +159,13 @@ func (d *directives) word(r *report.Reporter, at ast.Span, word string, here map
 		d.setRole(r, at, value)
 		return
 	}
+	if key == AcceptKey {
+		d.acceptDoubts(r, at, value)
+		return
+	}
 	k := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.Key == key })
 	if k < 0 {
-		near := nearest.Word(strings.ToLower(key), append(SettingKeys(), languageKey, roleKey))
+		near := nearest.Word(strings.ToLower(key), append(SettingKeys(), languageKey, roleKey, AcceptKey))
 		at.Width = utf8.RuneCountInString(key)
 		r.Fail(at, "directive", fmt.Sprintf("unknown setting %s", syntax.Brief(key)), cmp.Or(ast.DidYouMean(near), keyList()))
 		r.FixWith(near, at.Replace(near))

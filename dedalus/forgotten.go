@@ -65,7 +65,10 @@ func (p *Program) erasedWaits(erasable func(datalog.RelID) bool) (list Diagnosti
 		return d.CarriesOver(id) && r.For == "" && !r.Ghost && !slices.Contains(d.Stable, id) && !p.offNodes[r.Name] && erasable(id)
 	}
 	for _, t := range d.Transients {
-		if erased := d.LocalSources(t.Relation, false, inMemory); len(erased) > 0 {
+		erased := slices.DeleteFunc(d.LocalSources(t.Relation, false, inMemory), func(id datalog.RelID) bool {
+			return d.DefaultContinues(t.Relation, id) || d.OnlyMoves(id)
+		})
+		if len(erased) > 0 {
 			name := d.Relations[erased[0]].Name
 			list = append(list, p.warning(t.Pos, d.Relations[t.Relation].Name, report.CodeHiddenWait,
 				fmt.Sprintf("a restart erases %s, which counts as the end of the wait", name),

@@ -191,8 +191,14 @@ func withoutIgnored(ignores []Ignore, found Diagnostics) Diagnostics {
 	})
 }
 
-// Unignored returns the diagnostics that no comment of the program suppresses.
-func (p *Program) Unignored(found Diagnostics) Diagnostics { return withoutIgnored(p.ignores, found) }
+// Unignored returns the diagnostics that no comment of the program suppresses. Accepted doubts become harmless.
+func (p *Program) Unignored(found Diagnostics) Diagnostics {
+	list := slices.Clone(withoutIgnored(p.ignores, found))
+	for i, d := range list {
+		list[i].Harmless = d.Harmless || p.Accepts(d.Code)
+	}
+	return list
+}
 
 // Ignores returns the program's lint comments.
 func (p *Program) Ignores() []Ignore { return p.ignores }

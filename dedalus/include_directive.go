@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -41,15 +42,26 @@ func (ld *loading) readDirectives(s *source, comments []syntax.Token) Settings {
 	return own.settings
 }
 
-// WithGiven returns the program for a problem in which some settings override the directive. Their keys need no
-// warning that an included directive does not apply.
+// WithGiven returns the program for a problem in which some settings override the directive. Their keys count
+// as stated, so they need no warning that a default applies.
 func (p *Program) WithGiven(given Settings) *Program {
-	if p.included == nil {
-		return p
-	}
 	q := *p
 	q.given = given
 	return &q
+}
+
+// Stated returns the settings of the directive and, for the network, the given ones. Even a default is then a statement.
+func (p *Program) Stated() Settings {
+	s := p.settings
+	s.Delay, s.Twice = cmp.Or(p.given.Delay, s.Delay), cmp.Or(p.given.Twice, s.Twice)
+	s.Async, s.Reliable = cmp.Or(p.given.Async, s.Async), cmp.Or(p.given.Reliable, s.Reliable)
+	return s
+}
+
+// StatesTiming reports whether the directive or a given setting says how late messages can be.
+func (p *Program) StatesTiming() bool {
+	s := p.Stated()
+	return s.Delay != nil || s.Async != nil || s.Reliable != nil
 }
 
 // droppedFaults warns about the faults that an included directive enables and a setting lacks. Any value for the

@@ -144,7 +144,7 @@ func (ld *loading) read(s *source) {
 	}
 	ld.Add(s.lines)
 	ld.sources = append(ld.sources, s.Source)
-	ld.Bundled[s.Name] = s.bundled
+	ld.Bundled[s.Name], ld.Included[s.Name] = s.bundled, !s.Named
 	if !s.checkEncoding(ld.Reporter) {
 		ld.Broken = true
 		return
@@ -250,9 +250,9 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		settings: ld.gather.settings, included: ld.included, language: ld.Language, meaning: ld.Defaults,
 		sources: ld.sources, byName: ld.FileNamed, roles: values(ld.Roles), replacedNodes: ld.ReplacedNodes,
 		warnings: found, ignores: ld.ignore,
-		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues,
+		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues, timeouts: ld.timeouts,
 	}
-	d.Roles = map[string]string{}
+	d.Roles, d.AcceptedDoubts = map[string]string{}, ld.acceptedDoubts()
 	for _, r := range slices.Backward(p.roles) {
 		for _, node := range r.Nodes {
 			d.Roles[node] = r.Name

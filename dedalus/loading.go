@@ -26,6 +26,8 @@ type Loader struct {
 	Constants map[string]string
 	// Roles overrides the nodes of role clauses, by name.
 	Roles map[string][]string
+	// Accepted has the codes of the doubts that do not withhold a pass; see [ParseDoubts].
+	Accepted []string
 	// Overlay replaces the contents of files, such as with an editor's unsaved buffers. The keys
 	// are absolute paths with symbolic links resolved. The files need not exist.
 	Overlay map[string]string
@@ -57,7 +59,8 @@ type loading struct {
 	includers []includer          // the chain of files whose include clauses are being read
 	included  []includedDirective // the directives of included files
 
-	uses     map[string]ConstantUse        // by constant
+	uses     map[string]ConstantUse // by constant
+	timeouts []timeout
 	compared map[datalog.Position][]string // see [datalog.Program.ComparedConstants]
 
 	reloaded []Source // if set, these sources are read instead of files
@@ -66,7 +69,7 @@ type loading struct {
 func newLoading(l Loader) *loading {
 	r := report.New()
 	r.Ctx = l.Context
-	u := &unit.Unit{Reporter: r, Build: build.Builder{Reporter: r}, Bundled: map[string]bool{}}
+	u := &unit.Unit{Reporter: r, Build: build.Builder{Reporter: r}, Bundled: map[string]bool{}, Included: map[string]bool{}}
 	rows := rowReader{shapes: map[string]*int{}, heads: map[ast.RowHead]*ast.RowHead{}}
 	return &loading{Unit: u, loader: l, rows: rows, seen: map[string]bool{}}
 }

@@ -79,7 +79,7 @@ var lowerings = []func(*unit.Unit, *datalog.Program){
 // analyses warn about the lowered program. Those that need a failure model run in [Program.WarningsUnder].
 var analyses = []func(*unit.Unit, *datalog.Program){
 	warn.MisspelledPremises, warn.ExpiredPremises, warn.IneffectiveRules, warn.TransientMessages, timer.WarnEvents,
-	warn.IndirectExemptions,
+	warn.IndirectExemptions, warn.IdleAggregates, warn.MarkHarmless,
 }
 
 // readForm reads a clause that is not a fact, a rule or an include.

@@ -16,6 +16,7 @@ type Program struct {
 	order         []lower.ClauseRef // the clauses in source order; nil after desugaring or selection
 	settings      Settings
 	included      []includedDirective
+	timeouts      []timeout       // see TimesSafety
 	given         Settings        // see WithGiven
 	inputs        *failure.Inputs // shared, so that failure.Spec values compare equal
 	sources       []Source

@@ -10,7 +10,7 @@ import (
 
 // Reload checks the program again with other contents for its sources, in the order of
 // [Program.Sources]. It reads no files and ignores new include clauses. Overridden constants and
-// roles, and selected properties are kept. The program is nil if there is an error.
+// roles, accepted doubts and selected properties are kept. The program is nil if there is an error.
 func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, Diagnostics) {
 	return p.reload(ctx, files, p.meaning.Legacy)
 }
@@ -23,7 +23,7 @@ func (p *Program) parsed() (files []*syntax.File) {
 }
 
 func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit.Legacy) (*Program, Diagnostics) {
-	l := Loader{Context: ctx, Constants: map[string]string{}, Roles: map[string][]string{}}
+	l := Loader{Context: ctx, Constants: map[string]string{}, Roles: map[string][]string{}, Accepted: p.loaded.AcceptedDoubts}
 	for _, k := range p.constants {
 		if k.Given {
 			l.Constants[k.Name] = k.Value.String()
@@ -46,6 +46,7 @@ func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit
 	if q == nil {
 		return nil, found
 	}
+	q.given = p.given
 	q, err := q.Select(p.selected...)
 	if err != nil {
 		return nil, append(found, Diagnostic{Severity: Error, Code: "invariant", Message: err.Error()})

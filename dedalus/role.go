@@ -20,10 +20,13 @@ import (
 // RolePrefix begins the override of a role in a list of definitions, as in "role writer=w1,w2".
 const RolePrefix = "role "
 
-// DefinitionFlag returns the flag and its value for a definition of a constant or a role.
+// DefinitionFlag returns the flag and its value for a definition of a constant, a role or accepted doubts.
 func DefinitionFlag(definition string) (flag, value string) {
 	if value, isRole := strings.CutPrefix(definition, RolePrefix); isRole {
 		return "--role", value
+	}
+	if value, accepts := strings.CutPrefix(definition, AcceptPrefix); accepts {
+		return "--" + AcceptKey, value
 	}
 	return "-D", definition
 }

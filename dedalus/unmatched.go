@@ -28,7 +28,9 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 		case m.Meant != "":
 			list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant)))
 		case !m.Negated && !p.switchedOff(m, nodes): // a negated test may be a precaution
-			list = append(list, p.warning(m.Pos, name, report.CodeNoMatch, m.Text, "it can hold only "+quoteSome(m.Held)))
+			w := p.warning(m.Pos, name, report.CodeNoMatch, m.Text, "it can hold only "+quoteSome(m.Held))
+			w.Harmless = p.isOtherAnswer(m)
+			list = append(list, w)
 		}
 	}
 	for _, m := range p.loaded.UnreadStrings(nodes) {
@@ -36,6 +38,26 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 		list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant)))
 	}
 	return list
+}
+
+// answers has the answers to a yes-or-no question. Neither is a misspelling or an earlier name of the other.
+var answers = [][2]string{{"y", "n"}, {"yes", "no"}, {"true", "false"}}
+
+// isOtherAnswer reports whether a premise handles an answer that this instance never gives. If several rules give the
+// other answer, one may have been copied without a change.
+func (p *Program) isOtherAnswer(m datalog.UnmatchedString) bool {
+	if len(m.Held) != 1 {
+		return false
+	}
+	given, wanted := strings.ToLower(m.Held[0]), strings.ToLower(m.Wanted)
+	writers := map[datalog.Position]bool{}
+	for _, r := range p.loaded.Rules {
+		answer := datalog.HeadTerm{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.String(m.Held[0])}}
+		if p.loaded.SourceName(r.Head.Relation) == p.loaded.SourceName(m.Relation) && slices.Contains(r.Head.Args, answer) {
+			writers[r.Pos] = true
+		}
+	}
+	return len(writers) <= 1 && (slices.Contains(answers, [2]string{given, wanted}) || slices.Contains(answers, [2]string{wanted, given}))
 }
 
 // writtenUnmatched lists the unmatched strings of the selected properties and the protocol. It omits those that a

@@ -152,15 +152,19 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 	}
 	for i := range p.Rules {
 		r := &p.Rules[i]
+		last, aggregates, head := len(r.Head.Args)-1, r.Aggregates(), r.Head.Relation
+		if aggregates && r.Head.Args[last].Aggregate == datalog.Sum && p.Relations[head].For != "" {
+			r = p.Expansion(r)[0] // the count has several variables
+		}
 		first := r.Body[0]
 		grouped := first.Kind == datalog.Positive && p.Relations[first.Atom.Relation].Purpose == datalog.GroupHelper
 		switch {
-		case r.Head.Relation == id && purpose == datalog.CountHelper && !r.Aggregates():
+		case head == id && purpose == datalog.CountHelper && !aggregates:
 			return countText(p, first.Atom.Relation, args)
-		case !r.Aggregates() || (r.Head.Relation != id && !(grouped && first.Atom.Relation == id)):
+		case !aggregates || (head != id && !(grouped && first.Atom.Relation == id)):
 			continue
 		}
-		last, values := len(r.Head.Args)-1, make([]datalog.Value, len(r.Vars))
+		values := make([]datalog.Value, len(r.Vars))
 		for j, column := range r.Head.Args[:last] {
 			if column.Term.Kind == datalog.Variable {
 				values[column.Term.Var] = args[j]
@@ -176,7 +180,11 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 				premises = append(premises, p.FormatLiteral(shown, l))
 			}
 		}
-		return "count<" + r.Head.Args[last].Term.Format(r.Vars) + " : " + strings.Join(premises, ", ") + ">"
+		var counted []string
+		for _, column := range r.Head.Args[last:] {
+			counted = append(counted, column.Term.Format(r.Vars))
+		}
+		return "count<" + strings.Join(counted, ", ") + " : " + strings.Join(premises, ", ") + ">"
 	}
 	return ""
 }

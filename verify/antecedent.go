@@ -74,6 +74,7 @@ func (n *antecedents) solve() *antecedents {
 	if n.program.Never != datalog.NoRelation {
 		alone := func(r *datalog.Rule, _ *datalog.Literal) bool { return len(r.Body) == 1 }
 		n.banned = n.program.Cone([]datalog.RelID{n.program.Never}, alone)
+		n.exemptFlags()
 		n.visit(n.program.Never)
 	}
 	// Iterate to the fixpoint. Without recursion, the first pass reaches it.
@@ -89,6 +90,23 @@ func (n *antecedents) solve() *antecedents {
 		}
 	}
 	return n
+}
+
+// exemptFlags treats a stored relation that an invariant forbids altogether like a view. It is the forbidden state, so
+// only the premises of its rules must match.
+func (n *antecedents) exemptFlags() {
+	p, flags := n.program, map[string]bool{}
+	for id, r := range p.Relations {
+		flags[r.Name] = r.For == "" && n.banned[id] && p.CarriesOver(datalog.RelID(id))
+	}
+	for i := range p.Rules {
+		if r := &p.Rules[i]; r.Timing == datalog.Asynchronous {
+			flags[p.SourceName(r.Head.Relation)] = false
+		}
+	}
+	for id := range p.Relations {
+		n.state[id] = n.state[id] && !flags[p.SourceName(datalog.RelID(id))]
+	}
 }
 
 // visit appends r to n.order, the evaluation order, after the relations that its rules read.

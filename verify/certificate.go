@@ -48,6 +48,9 @@ func certificate(
 		// A `never` invariant applies to every execution, so it is not marked as vacuous.
 		Vacuous: !v.Owed.FailureFree && p.Datalog().Never == datalog.NoRelation,
 	}
+	if v.Kind == Certified {
+		c.AcceptedDoubts = p.Datalog().AcceptedDoubts
+	}
 	if o.Outcomes == FailureFree {
 		c.Outcomes = certify.FailureFree
 	}

@@ -7,8 +7,11 @@ import (
 	"molly/dedalus"
 )
 
-// CodeVacuous is the code of the doubt about a vacuous invariant.
-const CodeVacuous = "vacuous"
+// The codes of the doubts about a vacuous invariant, and about an unstated network.
+const (
+	CodeVacuous     = "vacuous"
+	CodeLateMessage = "late-message"
+)
 
 // Doubt is a warning that can hide a violation, and that no lint:ignore comment suppresses.
 type Doubt struct {
@@ -35,6 +38,9 @@ func DoubtsIn(p *dedalus.Program, warnings dedalus.Diagnostics) (list Doubts) {
 			continue
 		}
 		comment, onLine := p.IgnoreComment(d)
+		if d.Code == CodeLateMessage {
+			comment = "// molly: delay=0"
+		}
 		if d.Pos.IsValid() && d.Code != "unread" {
 			list = append(list, Doubt{d, comment, onLine})
 		} else {
@@ -53,6 +59,15 @@ func (list Doubts) Mistake() *Doubt {
 	return nil
 }
 
+// Codes returns the distinct codes, in order.
+func (list Doubts) Codes() (codes []string) {
+	for _, d := range list {
+		codes = append(codes, d.Code)
+	}
+	slices.Sort(codes)
+	return slices.Compact(codes)
+}
+
 // Describe returns the reason and the remedy of the first doubt, or "".
 func (list Doubts) Describe() string {
 	if len(list) == 0 {
@@ -64,7 +79,7 @@ func (list Doubts) Describe() string {
 // Reason names the doubt and its line.
 func (d *Doubt) Reason() string {
 	text := d.Message
-	if d.Code != CodeVacuous && d.Code != "unfinished" {
+	if d.Code != CodeVacuous && d.Code != "unfinished" && d.Code != CodeLateMessage {
 		text = "a warning can hide a violation: " + text
 	}
 	if d.Pos.IsValid() {

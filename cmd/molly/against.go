@@ -80,7 +80,8 @@ func (t *tool) declaredIn(fix []string, s sources) []string {
 	}
 	return slices.DeleteFunc(slices.Clone(s.define), func(d string) bool {
 		name, _, _ := strings.Cut(d, "=")
-		return !strings.HasPrefix(d, dedalus.RolePrefix) && !declares(program, name)
+		flag, _ := dedalus.DefinitionFlag(d)
+		return flag == "-D" && !declares(program, name)
 	})
 }
 

@@ -95,6 +95,9 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 		return err // an unreadable certificate is bad input, even if its fields contradict each other
 	}
 	k.sources.forOldFile = stored.isOld()
+	if codes := stored.acceptedDoubts(); codes != nil {
+		k.sources.define = append(k.sources.define, dedalus.AcceptPrefix+strings.Join(codes, ","))
+	}
 	program, err := t.load(k.sources, files)
 	if err != nil {
 		return err
@@ -145,6 +148,20 @@ func readStored(name string) (s storedCertificate, err error) {
 		return s, fmt.Errorf("%s cannot be read as a certificate: %w", quote(name), other)
 	}
 	return s, nil
+}
+
+// acceptedDoubts returns the codes of the doubts despite which the file was written.
+func (s storedCertificate) acceptedDoubts() (codes []string) {
+	switch {
+	case s.table != nil:
+		for _, c := range s.table.Proofs {
+			codes = append(codes, c.AcceptedDoubts...)
+		}
+		return codes
+	case s.proof != nil:
+		return s.proof.AcceptedDoubts
+	}
+	return s.bounded.AcceptedDoubts
 }
 
 // isOld reports whether an earlier release wrote the file.

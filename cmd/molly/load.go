@@ -30,6 +30,8 @@ func (s *sources) register(c *cobra.Command) {
 	c.Flags().VarP(flagvalue.Constants{Define: &s.define}, "define", "D",
 		"override a constant: `NAME=VALUE` (repeatable)")
 	c.Flags().Var(flagvalue.Roles{Define: &s.define}, "role", "replace the nodes of a role (repeatable)")
+	c.Flags().Var(flagvalue.Doubts{Define: &s.define}, dedalus.AcceptKey, "let the warnings with these codes not withhold a pass")
+	flagvalue.Complete(c, dedalus.AcceptKey, dedalus.DoubtCodes()...)
 	flagvalue.Complete(c, "define")
 	flagvalue.Complete(c, "role")
 	completeDirectory(c, "include")

@@ -1,10 +1,14 @@
 package main
 
 import (
+	"fmt"
 	"slices"
 
 	"molly"
 	"molly/dedalus"
+	"molly/internal/base/numeral"
+	"molly/internal/front/cli"
+	"molly/verify"
 )
 
 // previewWarnings prints the warnings that no choice of bounds changes, so that the user can fix a
@@ -17,9 +21,9 @@ func (t *tool) previewWarnings(s sources, p *molly.Program, o molly.Options) {
 	if err != nil && !isError[*dedalus.MissingError](err) {
 		return // the error recurs before any search
 	}
-	// Whether a string is misspelled depends on the names of the nodes.
-	typos := slices.DeleteFunc(p.UnboundedWarnings(partial), func(d dedalus.Diagnostic) bool {
-		return d.Code != "misspelled" && d.Code != "no-match"
-	})
-	t.Preview(slices.Concat(p.Warnings, typos))
+	list := p.InOrder(p.Unignored(slices.Concat(p.Warnings, p.UnboundedWarnings(partial))))
+	t.Preview(list)
+	if doubts := verify.DoubtsIn(p.Program, list); doubts != nil && t.Output.Format == cli.Text && !t.Output.Werror {
+		fmt.Fprintf(t.Stderr, "note: %s will withhold a pass, but the search can still find a counterexample\n", numeral.And(doubts.Codes()))
+	}
 }

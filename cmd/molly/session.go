@@ -31,6 +31,7 @@ type session struct {
 // Subject is [molly.Question.Subject], and lets a result suggest a table.
 func (e *session) Subject() text.Subject {
 	s := e.Question.Subject()
+	s.Arguments = e.args
 	if e.suggestsRanges {
 		s.Variable = e.Source().Program
 	}

@@ -104,7 +104,7 @@ func (t *tool) definitionsFor(s sources, file string) []string {
 	return slices.DeleteFunc(slices.Clone(s.define), func(definition string) bool {
 		name, _, _ := strings.Cut(definition, "=")
 		isRole := func(r dedalus.Role) bool { return dedalus.RolePrefix+r.Name == name }
-		return !declares(p, name) && !slices.ContainsFunc(p.Roles(), isRole)
+		return !strings.HasPrefix(definition, dedalus.AcceptPrefix) && !declares(p, name) && !slices.ContainsFunc(p.Roles(), isRole)
 	})
 }
 

@@ -144,7 +144,7 @@ func (r *tableRun) finish(ctx context.Context, cell int) (err error) {
 	r.publish()
 	result := r.latest
 	r.latest = nil
-	if result == nil {
+	if result == nil || r.table.Cells[cell].Origin != nil { // that result is from the short search of another cell
 		return nil
 	}
 	known := r.warnings

@@ -94,7 +94,11 @@ func (r *report) document(ctx context.Context) (*wire.Verify, error) {
 	out := r.outcome.Document(ctx, why)
 	out.Against = (*wire.Against)(why.Against)
 	out.Certificate, out.Warnings = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings))
-	if further := r.further(ctx); further != nil {
+	further := r.further(ctx)
+	if further != nil {
+		out.Margin = wire.NewProofWitness(r.Datalog(), further.Margin, r.Nodes)
+	}
+	if further != nil && further.Answer != nil {
 		out.Further = verification.Reach(r.Subject(), further.Answer)
 		if further.Grown == nil && further.Err == nil {
 			out.Further.Claim = verification.Claim(r.Subject(), further.Answer.Claim())

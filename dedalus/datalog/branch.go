@@ -53,9 +53,9 @@ func (r *Rule) PartAt(at Position) string {
 	return "branch"
 }
 
-// expansion returns the rules whose premises stand for those of r: the branches of a rule with an
+// Expansion returns the rules whose premises stand for those of r: the branches of a rule with an
 // aggregate, which reads them through a helper, or else r itself.
-func (p *Program) expansion(r *Rule) (list []*Rule) {
+func (p *Program) Expansion(r *Rule) (list []*Rule) {
 	if len(r.Body) == 0 || r.Body[0].Kind != Positive || p.Relations[r.Body[0].Atom.Relation].Purpose != BranchHelper {
 		return []*Rule{r}
 	}
@@ -67,10 +67,10 @@ func (p *Program) expansion(r *Rule) (list []*Rule) {
 	return list
 }
 
-// RulesOf returns the [Program.expansion] of each rule of a property.
+// RulesOf returns the [Program.Expansion] of each rule of a property.
 func (p *Program) RulesOf(q Property) (list []*Rule) {
 	for _, id := range q.Rules {
-		list = append(list, p.expansion(&p.Rules[id])...)
+		list = append(list, p.Expansion(&p.Rules[id])...)
 	}
 	return list
 }

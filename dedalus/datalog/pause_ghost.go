@@ -41,7 +41,7 @@ func (p *pausing) guardGhosts() {
 	for i := range p.w.Rules {
 		switch r := &p.w.Rules[i]; {
 		case !p.w.records(r):
-		case p.w.expansion(r)[0] != r && !p.w.rewritten.unguardedBranches:
+		case p.w.Expansion(r)[0] != r && !p.w.rewritten.unguardedBranches:
 			p.guardBranches(r, guardOf)
 		default:
 			if g := guardOf(r, r); g.needed {
@@ -78,7 +78,7 @@ func (p *pausing) guardBranches(writer *Rule, guardOf func(writer, r *Rule) ghos
 		}
 		return name
 	}
-	branches := p.w.expansion(writer)
+	branches := p.w.Expansion(writer)
 	together := !slices.ContainsFunc(branches, func(r *Rule) bool { return nodeOf(r) != nodeOf(branches[0]) })
 	for _, r := range branches {
 		if g := guardOf(writer, r); nodeOf(r) != "" && (together || g.all) {

@@ -78,6 +78,8 @@ type Program struct {
 	Linearizables []Linearizable
 	// Roles has the first declared role of each node that has one, for figures.
 	Roles map[string]string
+	// AcceptedDoubts has the codes of the doubts that the user has accepted without a comment, for claims.
+	AcceptedDoubts []string
 	// ComparedConstants has the named constants in each comparison of the source, as NAME=VALUE,
 	// for reports. The key is [Literal.Pos].
 	ComparedConstants map[Position][]string

@@ -199,3 +199,19 @@ func (r *Rule) HeadVariable(column int) string {
 	}
 	return ""
 }
+
+// Occurrences returns how often a rule uses a variable.
+func (r *Rule) Occurrences(v VarID) (n int) {
+	terms := r.Head.terms()
+	for _, l := range r.Body {
+		terms = append(terms, l.terms()...)
+	}
+	for _, t := range terms {
+		t.Variables(func(other VarID) {
+			if other == v {
+				n++
+			}
+		})
+	}
+	return n
+}

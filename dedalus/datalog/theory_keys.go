@@ -71,6 +71,13 @@ func (t *tableau) writesOneValue(id RelID) bool {
 	return t.agree(id, immediate) && t.agree(id, t.helperRules(id, UpdateHelper))
 }
 
+// HasUniqueKey reports whether some columns include the key of a relation, which provably never has several values.
+func (p *Program) HasUniqueKey(id RelID, columns []int) bool {
+	key := p.Relations[id].Key
+	isOpen := func(column int) bool { return !slices.Contains(columns, column) }
+	return key != nil && !slices.ContainsFunc(key, isOpen) && newTheory(p).uniqueKeys()[id] != nil
+}
+
 // writes reports whether a deductive rule of a keyed relation derives a new value, instead of the
 // stored value, the default or a value that waited during a pause.
 func (p *Program) writes(r *Rule) bool {

@@ -15,18 +15,23 @@ const countHint = "a count in a premise is written `count<M : vote(N, M)> >= 2`"
 
 // Count is what follows the word count in a premise: <M : vote(N, M)>.
 type Count struct {
-	Open, Variable Token
-	Body           *Body
-	Close          Token
+	Open      Token
+	Variables []Token
+	Body      *Body
+	Close     Token
 }
 
 // parseCount parses what follows the word count. It returns nil if the word is a variable.
 func parseCount(lex *lexer.PeekingLexer) (*Count, error) {
 	start := lex.MakeCheckpoint()
-	n := &Count{Open: *lex.Next(), Variable: *lex.Next()}
-	if n.Open.Value != "<" || n.Variable.Type != Ident || lex.Next().Value != ":" {
-		lex.LoadCheckpoint(start)
-		return nil, nil
+	n := &Count{Open: *lex.Next()}
+	for separator := ","; separator != ":"; separator = lex.Next().Value {
+		variable := *lex.Next()
+		if n.Open.Value != "<" || separator != "," || variable.Type != Ident {
+			lex.LoadCheckpoint(start)
+			return nil, nil
+		}
+		n.Variables = append(n.Variables, variable)
 	}
 	var err error
 	n.Body, err = parseProduction[Body](lex)
@@ -40,9 +45,16 @@ func parseCount(lex *lexer.PeekingLexer) (*Count, error) {
 	return n, nil
 }
 
-// startsCount reports whether a list of tokens begins with count<X :.
+// startsCount reports whether a list of tokens begins with count<X : or count<X, Y :.
 func startsCount(list []Token) bool {
-	return len(list) > 3 && list[0].Value == "count" && list[1].Value == "<" && list[3].Value == ":"
+	if len(list) < 4 || list[0].Value != "count" || list[1].Value != "<" {
+		return false
+	}
+	end := 3
+	for end+2 < len(list) && list[end].Value == "," {
+		end += 2
+	}
+	return list[end].Value == ":"
 }
 
 func tooManyCounts(list []Token) *Problem {

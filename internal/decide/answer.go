@@ -176,7 +176,6 @@ type Answer struct {
 	onlySampled bool               // see SkippedDeepening
 	obstacles   obstacle.Set       // to a proof; NoProof words one of them
 	stop        *obstacle.Obstacle // the one that the reason of an unknown verdict words, or nil
-	fragile     *prove.Witness     // see Fragile
 	runs        failure.Spec       // see RunBounds
 }
 
@@ -186,12 +185,12 @@ type Vacuity struct {
 	Pos  datalog.Position // of the rule or premise that it blames
 }
 
-// Fragile returns a violation under more faults, or nil if the answer is nil or a counterexample.
+// Fragile returns the violation of [Answer.SampleNetwork], or nil. The answer may be nil.
 func (a *Answer) Fragile() *prove.Witness {
-	if a == nil || a.Verdict == nil || a.Verdict.Kind == verify.Counterexample {
-		return nil
+	if proof := a.WholeProof(); proof != nil {
+		return proof.Fragile
 	}
-	return a.fragile
+	return nil
 }
 
 // RunBounds returns the bounds of the verdict or, if it has none, bounds that admit its witnesses.

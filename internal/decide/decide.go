@@ -104,7 +104,6 @@ func (c *conclusion) answer(effort int) *Answer {
 	a.Asked, a.Effort, a.Settled = c.problem.asked, effort, c.problem.settled
 	a.Limit, a.Beyond = known.limit, known.beyond
 	a.Repeats, a.Loops = known.repeats, known.loops
-	a.fragile = attempt.Fragile
 	if known.found == nil && known.proof == nil {
 		a.obstacles = ObstaclesOf(attempt)
 		a.obstacles.Proof = cmp.Or(known.withdrawn, known.noProof)

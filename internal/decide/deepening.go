@@ -27,6 +27,8 @@ const (
 const (
 	// maxPostponements is how often new inputs may use up the rounds that were added for recovery.
 	maxPostponements = 4
+	// starvingWork limits the search for a loop among the inputs of each such run.
+	starvingWork = meter.Second
 	// roundsPerEffort limits the horizon, because some costs of very long runs are not counted as work.
 	roundsPerEffort = 12
 )
@@ -222,6 +224,23 @@ func (d *deepening) narrow() bool {
 	return true
 }
 
+// starves reports whether a counterexample that only ends too early lasts if some of its inputs repeat forever.
+func (d *deepening) starves(ctx context.Context, v *verify.Verdict) bool {
+	run := d.problem.violationOf(v)
+	limited, cancel := meter.WithLimit(ctx, starvingWork)
+	defer cancel()
+	looping, found := d.problem.starvingLoop(limited, Run{Spec: run.spec, Faults: run.faults})
+	if !found {
+		return false
+	}
+	run.loop = looping.loop
+	if later, err := d.known.pursue(ctx, run); err != nil || later.Clears > 0 {
+		return false
+	}
+	d.known.accept(ctx, run)
+	return true
+}
+
 // settle searches at the current horizon, and adds slack for as long as the counterexample only ends too
 // early. It returns a certified verdict, a lasting counterexample, or an error.
 func (d *deepening) settle(ctx context.Context, minimal bool) (*verify.Verdict, error) {
@@ -244,6 +263,9 @@ func (d *deepening) settle(ctx context.Context, minimal bool) (*verify.Verdict, 
 		// Growing geometrically tells a long chain of choices from an endless one in few steps.
 		late := max(d.problem.named, d.horizon+d.problem.within, (previous+d.horizon)/2)
 		if previous > 0 && lastEvent(v.Findings[0].Scenario) > late {
+			if !minimal && d.starves(ctx, v) {
+				return v, nil
+			}
 			postponements++
 			d.slack += d.slack / 2
 		}

@@ -16,6 +16,7 @@ const (
 	safetyDeepening search = "iterative deepening for safety"
 	randomRuns      search = "random runs"
 	guidedRuns      search = "guided runs"
+	borrowedRuns    search = "runs without bounds"
 	longRuns        search = "long bounded runs"
 )
 
@@ -33,7 +34,7 @@ var (
 	// fullPlan gives the strongest answer.
 	fullPlan = plan{
 		wholeProof, boundedSearch, wholeDeepening, safetyProof, scopeProofs, recoveryScopes, safetyDeepening,
-		randomRuns, guidedRuns, longRuns, witnessSearch, coverageSearch,
+		randomRuns, borrowedRuns, guidedRuns, longRuns, witnessSearch, coverageSearch,
 	}
 	// verdictPlan suits a caller that shows only the verdict, such as a row of the tolerance table.
 	verdictPlan = plan{wholeProof, boundedSearch, wholeDeepening, randomRuns, guidedRuns, longRuns}

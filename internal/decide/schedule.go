@@ -166,7 +166,7 @@ func (s *scheduler) needsWitness() bool {
 }
 
 func (s *scheduler) searchGiven(ctx context.Context) {
-	overdue := func() bool { return s.budget.given > s.budget.effort }
+	overdue := func() bool { return s.problem.NoMinimize || s.budget.given > s.budget.effort/runsPart }
 	searchGiven(ctx, s.problem, s.known, s.status, overdue)
 }
 

@@ -13,7 +13,8 @@ import (
 // of that is the reason.
 
 // suspectRules returns the clauses that fire in no run of any length, although each of their premises can match, and
-// whatever the constants are. For a proof, it also records the dead rules.
+// whatever the constants are. That includes the delete rules that never find their tuple. For a proof, it also records
+// the dead rules.
 func (c *checker) suspectRules() []*datalog.Rule {
 	p := c.Program
 	enabled, supplied, err := clause.Supplied(c.ctx, p, c.Spec)
@@ -28,15 +29,33 @@ func (c *checker) suspectRules() []*datalog.Rule {
 	if !listsDead {
 		open = slices.DeleteFunc(open, func(r *datalog.Rule) bool { return !hasClause(suspects, r) })
 	}
-	dead := deadRules(c.ctx, p, open, c.unbounded(), c.Work)
+	dead := deadRules(c.ctx, clause.Removing(p), open, c.unbounded(), c.Work)
 	if listsDead {
-		c.dead = dead
+		idle := c.idleDeletes(dead)
+		c.dead = slices.DeleteFunc(slices.Clone(dead), func(r *datalog.Rule) bool { return hasClause(idle, r) })
 	}
 	suspects = slices.DeleteFunc(suspects, func(r *datalog.Rule) bool { return hasClause(open, r) && !hasClause(dead, r) })
 	for _, k := range c.Source.Constants() {
 		suspects = c.unfiredWithOtherValues(suspects, k)
 	}
 	return suspects
+}
+
+// idleDeletes returns those of some dead clauses that are delete rules, and whose premises hold in some random run.
+func (c *checker) idleDeletes(dead []*datalog.Rule) []*datalog.Rule {
+	deletes := slices.DeleteFunc(slices.Clone(dead), func(r *datalog.Rule) bool { return !clause.Deletes(c.Program, r) })
+	silent := unfired(c.ctx, c.Program, c.unbounded().Options, deletes)
+	return slices.DeleteFunc(deletes, func(r *datalog.Rule) bool { return hasClause(silent, r) })
+}
+
+// warnOfIdleDeletes warns about the suspects that fire, but remove nothing.
+func (c *checker) warnOfIdleDeletes(suspects []*datalog.Rule) {
+	for _, r := range c.unfiredUnderMoreFaults(c.idleDeletes(suspects)) {
+		name, width := c.name(r.Head.Relation)
+		w := warning(r.Pos, width, "unreachable", "this delete rule fires, but never removes a tuple of "+name)
+		w.Hint = "a deletion matches the whole tuple; write `_` in the columns that can have any value"
+		c.add(w)
+	}
 }
 
 func comparesConstant(p *datalog.Program, r *datalog.Rule) bool {
@@ -57,7 +76,7 @@ func (c *checker) unfiredWithOtherValues(clauses []*datalog.Rule, k dedalus.Cons
 		}
 		k.Value = datalog.Int(value)
 		if variant, _ := c.Source.WithConstants(c.ctx, k); variant != nil {
-			clauses = unfired(c.ctx, variant.Datalog(), c.unbounded().Options, clauses)
+			clauses = unfired(c.ctx, clause.Removing(variant.Datalog()), c.unbounded().Options, clauses)
 		}
 	}
 	return clauses
@@ -65,21 +84,21 @@ func (c *checker) unfiredWithOtherValues(clauses []*datalog.Rule, k dedalus.Cons
 
 // unfiredUnderMoreFaults returns the clauses that no random run fires, whichever kinds of faults it has.
 func (c *checker) unfiredUnderMoreFaults(clauses []*datalog.Rule) []*datalog.Rule {
-	o := c.unbounded().Options
+	p, o := clause.Removing(c.Program), c.unbounded().Options
 	own := o.Spec
 	o.Spec.NoLoss, o.Spec.MaxFaults, o.Spec.Crashes = false, 0, max(own.Crashes, 1)
 	o.Spec.Lossy, o.Spec.Crashable = "", ""
-	clauses = unfired(c.ctx, c.Program, o, clauses)
+	clauses = unfired(c.ctx, p, o, clauses)
 	o.Spec.Crashes = min(o.Spec.Crashes+1, len(c.Nodes))
 	o.Spec.Restarts, o.Spec.Pauses, o.Spec.Pausable = o.Spec.Crashes, max(own.Pauses, 1), ""
 	if c.Program.LocalTime != "" {
 		o.Spec.Skew = max(own.Skew, reactionRounds)
 	}
-	clauses = unfired(c.ctx, c.Program, o, clauses)
+	clauses = unfired(c.ctx, p, o, clauses)
 	o.Spec.Crashes, o.Spec.Restarts, o.Spec.Pauses = own.Crashes, own.Restarts, own.Pauses
 	o.Spec.Async, o.Spec.Reliable, o.Spec.FIFO = false, false, false
 	o.Spec.Delay, o.Spec.Twice = max(own.Delay, 2*reactionRounds), true
-	return unfired(c.ctx, c.Program, o, clauses)
+	return unfired(c.ctx, p, o, clauses)
 }
 
 // named reports whether a position is in a file given on the command line. Included files may also

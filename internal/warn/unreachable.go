@@ -18,6 +18,7 @@ import (
 // which should never fire. The warning is harmless unless the rule is one of [checker.suspectRules].
 func (c *checker) unreachable() error {
 	suspects := c.suspectRules()
+	c.warnOfIdleDeletes(suspects)
 	if len(suspects) == 0 && !c.lint {
 		return nil
 	}

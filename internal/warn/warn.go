@@ -170,6 +170,9 @@ func (c *checker) settled(code string, positions ...datalog.Position) bool {
 	if c.Proof != nil && slices.Contains(c.Proof.ExcludedWarnings, code) {
 		return true
 	}
+	if !c.lint && c.Source.Accepts(code) {
+		return true
+	}
 	return !c.lint && slices.ContainsFunc(positions, func(at datalog.Position) bool {
 		warning := dedalus.Diagnostic{Severity: dedalus.Warning, Code: code, Pos: at}
 		return len(c.Source.Unignored(dedalus.Diagnostics{warning})) == 0

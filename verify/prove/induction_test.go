@@ -130,20 +130,22 @@ func TestLemmasRefineTheAbstraction(t *testing.T) {
 	} {
 		p := parse(t, source)
 		r := byLemmas(t, p, nil)
-		if r.Verdict != Proved || r.Fragile == nil {
-			t.Fatalf("%s\n%s (%s), and fails under %v", source, r.Verdict, r.NoLemmas, r.Fragile)
+		if r.Verdict != Proved {
+			t.Fatalf("%s\n%s (%s)", source, r.Verdict, r.NoLemmas)
 		}
+		wider := r.Options.Spec.WithAsync()
+		wider.EOT, wider.EFF, wider.Crashes, wider.Restarts = 8, 8, 2*wider.Crashes, 4*wider.Restarts
 		a := r.Invariant.Abstraction
 		if got := fmt.Sprint(a.CountsRestarts, a.ConsumesMessages, a.ConsumesQueued); got != want {
 			t.Errorf("%s\nthe precision is %s, want %s", source, got, want)
 		}
-		if !violatedUnder(t, p, r.Options.Nodes, r.Fragile.Spec) {
-			t.Errorf("%s\nit holds under %v", source, r.Fragile.Spec)
+		if !violatedUnder(t, p, r.Options.Nodes, wider) {
+			t.Errorf("%s\nit holds under %v", source, wider)
 		}
 		must(t, r.Certificate(p).Check(t.Context(), p))
-		r.Options.Spec = r.Fragile.Spec
+		r.Options.Spec = wider
 		if err := r.Certificate(p).Check(t.Context(), p); !isInvalid(err) {
-			t.Errorf("%s\nunder %v: %v", source, r.Fragile.Spec, err)
+			t.Errorf("%s\nunder %v: %v", source, wider, err)
 		}
 	}
 }

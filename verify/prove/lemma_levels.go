@@ -30,42 +30,34 @@ const maxLeads = 4
 // briefGrowth is the work within which a system that keeps growing is worth a more precise attempt.
 const briefGrowth = meter.Second / 4
 
-// refine tries ever more precise abstractions, first with free timers and then in lockstep. It returns their
-// last spurious violation, if any, and the error of the last attempt.
-func (r *Result) refine(
-	ctx context.Context, m *model, p *datalog.Program, progress *limit.Properties,
-) (last *spuriousError, err error) {
+// refine tries ever more precise abstractions, first with free timers and then in lockstep. It returns the error of the
+// last attempt.
+func (r *Result) refine(ctx context.Context, m *model, p *datalog.Program, progress *limit.Properties) error {
 	coarsest, err := m.coarsest()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	a := &attempt{symmetry: sample.FromSamples, looseParts: coarsest.TiesParts(), ignoresParts: coarsest.IgnoresParts}
 	if coarsest.Timing == sentset.Untimed {
 		a.progress = progress
 	}
-	last, err = r.climb(ctx, m, p, a, m.freeLevels(coarsest.Timing))
+	err = r.climb(ctx, m, p, a, m.freeLevels(coarsest.Timing))
 	levels := m.lockstepLevels(coarsest)
 	if !errors.As(err, new(*spuriousError)) || levels == nil || p.Never == datalog.NoRelation {
-		return last, err
+		return err
 	}
 	a.progress, a.seed = nil, 0
-	later, err := r.climb(ctx, m, p, a, levels)
-	if later != nil {
-		last = later
-	}
-	return last, err
+	return r.climb(ctx, m, p, a, levels)
 }
 
-// climb tries some levels in order. Its results are those of refine.
-func (r *Result) climb(
-	ctx context.Context, m *model, p *datalog.Program, a *attempt, levels []level,
-) (last *spuriousError, err error) {
+// climb tries some levels in order, and returns the error of the last attempt.
+func (r *Result) climb(ctx context.Context, m *model, p *datalog.Program, a *attempt, levels []level) (err error) {
 	counted := level{precision: sentset.CountedCopies}
 	for a.seed < maxLeads {
 		var work meter.Work
 		a.level = levels[0]
 		err = r.induce(meter.Counting(ctx, &work), m, p, *a)
-		spurious := errors.As(err, &last)
+		last, spurious := errors.AsType[*spuriousError](err)
 		grows := errors.Is(err, sample.ErrTooLarge) && work < briefGrowth
 		imprecise := spurious || grows || errors.Is(err, errNoWitness) || errors.Is(err, errStuck)
 		asymmetry, isAsymmetric := errors.AsType[*asymmetryError](err)
@@ -83,10 +75,10 @@ func (r *Result) climb(
 			// Another abstract run may be easier to follow, unless real timers exclude them all.
 			a.seed++
 		default:
-			return last, err
+			return err
 		}
 	}
-	return last, err
+	return err
 }
 
 // coarsest returns the first abstract system of the invariants and the claims. It ignores part declarations only if

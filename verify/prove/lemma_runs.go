@@ -7,7 +7,6 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval/circuit"
-	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/proof/search/lead"
 	"molly/internal/proof/search/sample"
@@ -112,39 +111,4 @@ func (x *watcher) confirmFinding(ctx context.Context, found *guided.Finding, t t
 		}
 	}
 	return nil, errUnconfirmed
-}
-
-// underMoreFaults returns a run that follows a spurious lead under a wider failure model, or nil.
-func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, spurious *spuriousError) *Witness {
-	for _, spec := range widenings(o.Spec) {
-		o.Spec, o.Caps, o.found = spec, nil, nil
-		m, err := newLemmaModel(p, o)
-		if err != nil {
-			continue
-		}
-		x := newWatcher(m, p, m.Source, nil)
-		if w, err := x.follow(ctx, spurious.lead, target{p, x.violatesNever, spurious.work, witnessShrinking}); err == nil {
-			return w
-		}
-	}
-	return nil
-}
-
-// widenings lists failure models that each add to the previous one some faults of the abstract system.
-func widenings(spec failure.Spec) (list []failure.Spec) {
-	const moreRestarts = 3
-	wider := spec.WithAsync()
-	wider.FIFO, wider.Lossy, wider.MaxFaults = false, "", 0
-	if wider != spec {
-		list = append(list, wider)
-	}
-	if spec.Restarts > 0 {
-		wider.Crashes, wider.Restarts = spec.Crashes+moreRestarts, spec.Restarts+moreRestarts
-		list = append(list, wider)
-	}
-	if spec.Pauses != failure.Unlimited {
-		wider.Pauses = failure.Unlimited
-		list = append(list, wider)
-	}
-	return list
 }

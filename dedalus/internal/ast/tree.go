@@ -173,7 +173,9 @@ func (c *Clause) exprs(yield func(*Expr)) {
 		l.Exprs(yield)
 	}
 	for _, k := range c.Counts {
-		yield(k.Variable)
+		for _, v := range k.Variables {
+			yield(v)
+		}
 	}
 	if c.Timer != nil {
 		yield(c.Timer.After)
@@ -196,9 +198,9 @@ func (l *Literal) Exprs(yield func(*Expr)) {
 // Count is the form count<M : premises> in a rule body. The rule's body also lists the count's
 // premises, so that the checks of names, types and locations need no special case.
 type Count struct {
-	Variable *Expr
-	Result   *Expr // the generated variable that stands for the count's value
-	Premises []*Literal
+	Variables []*Expr // their distinct combinations are counted
+	Result    *Expr   // the generated variable that stands for the count's value
+	Premises  []*Literal
 
 	// The remaining fields are set by count.Scope.
 	Shared  []*Expr           // the premises' variables that the rule also uses outside its counts

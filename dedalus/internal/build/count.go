@@ -17,10 +17,13 @@ func (b *Builder) count(n *syntax.Expr) *ast.Expr {
 	}
 	operators := b.operators
 	b.counting = nil
-	k := &ast.Count{Variable: name(n.Count.Variable), Premises: b.premises(b.conjunction(n.Count.Body))}
+	k := &ast.Count{Premises: b.premises(b.conjunction(n.Count.Body))}
+	for _, variable := range n.Count.Variables {
+		k.Variables = append(k.Variables, name(variable))
+	}
 	b.counting, b.operators = c, operators
 	// The variable's name is not a valid identifier, so it cannot collide. Desugaring replaces it.
-	k.Result = at.Variable(fmt.Sprintf("count<%s%*s>", n.Count.Variable.Value, len(c.Counts), ""))
+	k.Result = at.Variable(fmt.Sprintf("count<%s%*s>", n.Count.Variables[0].Value, len(c.Counts), ""))
 	for _, l := range k.Premises {
 		l.Count = k
 	}

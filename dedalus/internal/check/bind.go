@@ -9,11 +9,10 @@ import (
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/form/count"
 	"molly/dedalus/internal/form/disjunction"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
 	"molly/internal/base/nearest"
 )
-
-const codeSingleUse = "single-use"
 
 // bound checks that a rule is safe: every variable is bound by a plain column of a positive atom,
 // or by an equality with a bound term.
@@ -70,7 +69,7 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 			hint, harmless := hint, false
 			switch {
 			case instead == "":
-			case e == v && hasString(u, v.Name):
+			case e == v && u.HasString(v.Name):
 				hint += fmt.Sprintf(", or `%q` to match that string", v.Name)
 			case !onlyNamesLocation(c, v):
 			case destinations(c) != nil && !resemblesConstant(u, v.Name):
@@ -78,7 +77,7 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 			default:
 				hint, harmless = "use `_` to match any node", true
 			}
-			u.Warn(v.Span, codeSingleUse, fmt.Sprintf("the variable %s is used only once", writtenName(c, v)), hint)
+			u.Warn(v.Span, report.CodeSingleUse, fmt.Sprintf("the variable %s is used only once", writtenName(c, v)), hint)
 			if harmless {
 				u.MarkHarmless()
 			}
@@ -176,12 +175,6 @@ func resemblesConstant(u *unit.Unit, name string) bool {
 		constants = append(constants, k.Name)
 	}
 	return u.IsNode(datalog.String(name)) || nearest.Typo(name, constants) != ""
-}
-
-// hasString reports whether a fact or a head has a string. Other languages write such values without quotes.
-func hasString(u *unit.Unit, text string) bool {
-	matches := func(col ast.Column) bool { return col.Kind == datalog.Constant && col.Value == datalog.String(text) }
-	return slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool { return slices.ContainsFunc(c.Cols, matches) })
 }
 
 // repeatedVariables returns the occurrences of variables that some combination of a rule's branches uses

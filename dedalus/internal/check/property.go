@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
 	"molly/internal/base/nearest"
@@ -34,7 +33,7 @@ func unread(u *unit.Unit, r *unit.Relation) {
 		disabledClaims(u)
 	case u.Language < 2 || meant == "" || meant == r.Name || slices.Contains(english, strings.ToLower(r.Name)):
 		hint := ""
-		if u.Language >= 2 && invariantShaped(u, r) {
+		if u.Language >= 2 && u.InvariantShaped(r) {
 			hint = "it is not checked: only `never`, `pre` and `post` state invariants"
 		}
 		u.Warn(at, "unread", message, hint)
@@ -44,16 +43,6 @@ func unread(u *unit.Unit, r *unit.Relation) {
 			u.FixWith(meant, r.Rename(meant)...)
 		}
 	}
-}
-
-// invariantShaped reports whether a relation was probably meant as an invariant: a deductive rule
-// defines it, and it has a name such as "violation" or a phrase in its location column.
-func invariantShaped(u *unit.Unit, r *unit.Relation) bool {
-	names := []string{"always", "assert", "bad", "forbidden", "invariant", "unsafe", "violated", "violation"}
-	return slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool {
-		return c.Name == r.Name && !c.Fact && c.Timing == datalog.Deductive && (slices.Contains(names, r.Name) ||
-			(len(c.Cols) > 0 && strings.Contains(c.Cols[0].Value.Text(), " ") && !u.IsNode(c.Cols[0].Value)))
-	})
 }
 
 // OrdinaryNever warns about the first clause that uses the invariant `never` as protocol state.

@@ -9,4 +9,7 @@ const (
 	CodeNoEffect    = "no-effect"
 	CodeNoMatch     = "no-match"
 	CodeRole        = "role"
+	CodeSingleUse   = "single-use"
+	CodeUndefined   = "undefined"
+	CodeUnread      = "unread"
 )

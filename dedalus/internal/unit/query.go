@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
@@ -277,4 +278,20 @@ func (u *Unit) DeclaredValues() (list []*ast.Expr) {
 		list = append(append(list, l.Initial...), l.Open)
 	}
 	return slices.DeleteFunc(list, func(e *ast.Expr) bool { return e == nil })
+}
+
+// HasString reports whether a fact or a head has a string. Other languages write such values without quotes.
+func (u *Unit) HasString(text string) bool {
+	matches := func(col ast.Column) bool { return col.Kind == datalog.Constant && col.Value == datalog.String(text) }
+	return slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool { return slices.ContainsFunc(c.Cols, matches) })
+}
+
+// InvariantShaped reports whether a relation was probably meant as an invariant: a deductive rule
+// defines it, and it has a name such as "violation" or a phrase in its location column.
+func (u *Unit) InvariantShaped(r *Relation) bool {
+	names := []string{"always", "assert", "bad", "forbidden", "invariant", "unsafe", "violated", "violation"}
+	return slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool {
+		return c.Name == r.Name && !c.Fact && c.Timing == datalog.Deductive && (slices.Contains(names, r.Name) ||
+			(len(c.Cols) > 0 && strings.Contains(c.Cols[0].Value.Text(), " ") && !u.IsNode(c.Cols[0].Value)))
+	})
 }

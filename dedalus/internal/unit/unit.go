@@ -23,7 +23,8 @@ type Unit struct {
 	Language int
 	Nodes    []string // the node names; without a directive, nil until NodeNames infers them
 
-	Bundled map[string]bool // by file name: whether it is an unedited bundled file; see [Unit.Sees]
+	Included map[string]bool // by file name: whether only an include clause names it
+	Bundled  map[string]bool // by file name: whether it is an unedited bundled file; see [Unit.Sees]
 
 	Declared      map[string]*ast.Declaration
 	Aliases       map[string]string // maps a built-in that the program shadows to its name in generated rules

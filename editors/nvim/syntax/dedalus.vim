@@ -41,7 +41,7 @@ call s:match('dedalusBuiltin', '\%(crash\|outage\|boot\|member\|now\|localtime\|
 call s:match('dedalusStableBuiltin', '\%(crash\|outage\|boot\|member\|now\|localtime\|paused\)' . s:stop, 'contained')
 call s:match('dedalusInvariant', '\%(pre\|post\|never\|sometimes\)\ze[ \t]*(', '')
 call s:match('dedalusAggregate', s:name . '\ze[ \t]*<[ \t]*' . s:name . '[ \t]*[>,]', 'contained')
-call s:match('dedalusCount', 'count\ze[ \t]*<[ \t]*' . s:name . '[ \t]*:-\@!', 'contained')
+call s:match('dedalusCount', 'count\ze[ \t]*<[ \t]*' . s:name . '\%([ \t]*,[ \t]*' . s:name . '\)*[ \t]*:-\@!', 'contained')
 call s:match('dedalusOperator', '\.\.\|[][+*%/:.?@-]', '')
 call s:match('dedalusComparison', '==\|!=\|<=\|>=\|<\|>', '')
 call s:match('dedalusImplies', ':-', 'contained')

@@ -32,6 +32,7 @@ type Claim struct {
 	recovery          int // or prove.UnknownRecovery
 	failureFreeRounds int // see [prove.Result]
 	extent            extent.Extent
+	sampledDelays     bool // see [prove.Result]
 	timed             bool // its lemmas have a timing
 }
 
@@ -68,6 +69,7 @@ func Proved(p Problem, proof *prove.Result, part Part) *Claim {
 	c := newClaim(p, proof.Options, part)
 	c.model.Spec.EOT, c.model.Spec.EFF = 0, 0
 	c.proved, c.recovery, c.failureFreeRounds = true, proof.Recovery, proof.FailureFreeRounds
+	c.sampledDelays = proof.SampledDelays
 	c.extent = proof.Extent(p.Program)
 	c.timed = proof.ByLemmas() && proof.Invariant.Abstraction.Timing != ""
 	return c

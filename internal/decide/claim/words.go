@@ -30,7 +30,7 @@ func (c *Claim) restrictions(constants []string, caps prove.Caps) []string {
 	return list
 }
 
-// provisos returns the conditions on faults and inputs.
+// provisos returns the conditions on faults, inputs and doubts.
 func (c *Claim) provisos() (list []string) {
 	if dropped := droppedFaults(c.asked, c.model.Spec); dropped != nil {
 		list = append(list, "without "+strings.Join(dropped, " or "))
@@ -41,7 +41,22 @@ func (c *Claim) provisos() (list []string) {
 	if c.part.IfRestarted {
 		list = append(list, IfRestarted)
 	}
-	return list
+	if c.sampledDelays {
+		list = append(list, "if messages take one round (longer delays were only sampled)")
+	}
+	return append(list, Accepting(c.program)...)
+}
+
+// Accepting returns the condition that names the doubts which the user has accepted for a program, if there are any.
+func Accepting(p *datalog.Program) []string {
+	switch codes := p.AcceptedDoubts; len(codes) {
+	case 0:
+		return nil
+	case 1:
+		return []string{"accepting the doubt " + codes[0]}
+	default:
+		return []string{"accepting the doubts " + numeral.And(codes)}
+	}
 }
 
 // IfRestarted is the condition of [Part.IfRestarted].
@@ -122,7 +137,8 @@ func (c *Claim) Bounds() string { return roles.Abbreviate(c.program, c.model.Spe
 func (c *Claim) Sentence(name string) string {
 	if !c.proved {
 		rounds := numeral.Count(c.model.Spec.EOT, "round")
-		return fmt.Sprintf("no admissible run of %s violates the %s of %s", rounds, invariants(c.program), name)
+		return fmt.Sprintf("no admissible run of %s violates the %s of %s", rounds, invariants(c.program), name) +
+			continued(", ", Accepting(c.program))
 	}
 	smaller := c.restrictions(c.part.Constants, nil) // the theorem has the caps
 	return c.theorem(name) + continued(", with ", smaller) + continued(", ", c.provisos()) + continued(", but ", c.cutShort())

@@ -52,6 +52,7 @@ func Settle(ctx context.Context, source *dedalus.Program, a *decide.Answer) {
 		return
 	}
 	static, found := staticWarnings(ctx, source, a), search(ctx, source, a, proof)
+	found = append(found, unstatedNetwork(ctx, source, a, proof)...)
 	a.Warnings = append(dedalus.Diagnostics{}, source.Unignored(static)...)
 	for _, w := range found {
 		a.Warnings = append(a.Warnings, source.Unignored(dedalus.Diagnostics{w.Diagnostic(source)})...)

@@ -40,6 +40,24 @@ func (Constants) String() string { return "" }
 // Type implements pflag.Value.
 func (Constants) Type() string { return "stringArray" }
 
+// Doubts is the value of the flag --accept-doubt, which adds to a list of definitions.
+type Doubts struct{ Define *[]string }
+
+// Set implements pflag.Value.
+func (d Doubts) Set(text string) error {
+	codes, err := dedalus.ParseDoubts(text)
+	if err == nil {
+		*d.Define = append(*d.Define, dedalus.AcceptPrefix+strings.Join(codes, ","))
+	}
+	return err
+}
+
+// String implements pflag.Value.
+func (Doubts) String() string { return "" }
+
+// Type implements pflag.Value.
+func (Doubts) Type() string { return "CODE,…" }
+
 // RoleList is [Roles] for commands that read their flags back, in order to record them.
 type RoleList struct{ Definitions []string }
 

@@ -14,6 +14,7 @@ import (
 
 	"molly"
 	"molly/dedalus"
+	"molly/internal/base/meter"
 	"molly/internal/decide/claim"
 	"molly/internal/decide/idle"
 	"molly/internal/output/summary"
@@ -116,10 +117,17 @@ func New(ctx context.Context, p *molly.Program, o molly.Options, axes Axes) (*Ta
 // Check decides the cells, until the context ends. If only a size varies, it stops at a counterexample. It
 // calls finished after each cell. again is the search for a variant of the spec, whose result is only mentioned.
 func (t *Table) Check(ctx context.Context, search, again Search, finished func(cell int) error) error {
-	for _, i := range t.order() {
-		if ctx.Err() != nil {
-			break
+	open := t.order()
+	if !t.Axes.OnlySizes() {
+		var err error
+		if open, err = t.survey(ctx, search, finished); err != nil {
+			return err
 		}
+	}
+	for len(open) > 0 && ctx.Err() == nil {
+		next := t.nearestToBoundary(open)
+		i := open[next]
+		open = slices.Delete(open, next, next+1)
 		if err := t.decide(ctx, i, search); err != nil {
 			return err
 		}
@@ -138,6 +146,48 @@ func (t *Table) Check(ctx context.Context, search, again Search, finished func(c
 		}
 	}
 	return nil
+}
+
+// surveyWork limits the first search of each cell.
+const surveyWork = 3 * meter.Second / 2
+
+// survey gives each cell a short search, so that no proof delays a counterexample. It returns the cells that need more.
+func (t *Table) survey(ctx context.Context, search Search, finished func(cell int) error) (open []int, err error) {
+	order := t.order()
+	for k := 0; k < len(order) && ctx.Err() == nil; k++ {
+		i := order[k]
+		short, cancel := meter.WithLimit(ctx, surveyWork)
+		err := t.decide(short, i, search)
+		isCut := short.Err() != nil && ctx.Err() == nil
+		cancel()
+		if isCut && t.Cells[i].Verdict != Counterexample {
+			t.Cells[i] = Cell{Problem: t.Cells[i].Problem, Result: Result{Verdict: Unchecked}}
+			if open == nil { // the safe cells are slow, so the counterexamples should come first
+				slices.Reverse(order[k+1:])
+			}
+			open = append(open, i)
+			continue
+		}
+		if isCut && t.Cells[i].Origin == nil { // its counterexample is not minimal yet
+			t.Cells[i].Result = Result{Verdict: Unchecked}
+			err = t.decide(ctx, i, search)
+		}
+		if err = cmp.Or(err, finished(i)); err != nil {
+			return nil, err
+		}
+	}
+	return slices.DeleteFunc(t.order(), func(i int) bool { return !slices.Contains(open, i) }), nil
+}
+
+// nearestToBoundary returns the position, in a list of cells, of the first one that is nearest to a counterexample.
+func (t *Table) nearestToBoundary(cells []int) int {
+	steps := make([]int, len(cells))
+	for k, i := range cells {
+		if failing := t.byDistance(i, Counterexample); failing != nil {
+			steps[k] = t.distance(i, failing[0])
+		}
+	}
+	return slices.Index(steps, slices.Min(steps))
 }
 
 // order lists the cells so that a counterexample is likely to refute later ones: few faults before more, and long

@@ -43,6 +43,9 @@ func (c *completer) comment(typed string) {
 	if len(c.request.roles(c.d.path)) > 0 { // it can occur once for each role
 		c.add(1, roleKey, roleKey+"=", completeProperty, settingDocs[roleKey], "")
 	}
+	if keyword != "expect" {
+		c.add(2, dedalus.AcceptKey, dedalus.AcceptKey+"=", completeProperty, settingDocs[dedalus.AcceptKey], "")
+	}
 	if keyword == "expect" {
 		declared := c.request.declared(c.d.path)
 		for _, name := range sortedKeys(declared) {

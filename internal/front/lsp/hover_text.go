@@ -1,5 +1,7 @@
 package lsp
 
+import "molly/dedalus"
+
 // keywordDocs are the hover texts for keywords and operators.
 var keywordDocs = map[string]string{
 	"notin":   "`notin p(…)`: no tuple of `p` matches. A `_` in it means any value; every variable must be bound elsewhere.",
@@ -60,24 +62,25 @@ var outcomeDocs = map[string]string{
 
 // settingDocs are the hover texts for the keys of directives and expectations.
 var settingDocs = map[string]string{
-	"eot":         "the last time of a run",
-	"eff":         "the first time at which messages are no longer lost",
-	"crashes":     "maximum number of crashed nodes",
-	"nodes":       "the nodes: `nodes=a,b,c`",
-	roleKey:       "the nodes of a role, instead of the declared ones: `role=writer=w1,w2,w3`",
-	"delay":       "maximum message delay, in rounds",
-	"loss":        "`no`: messages are not lost",
-	"twice":       "`yes`: messages may be duplicated",
-	"fifo":        "`yes`: each link delivers in FIFO order",
-	"restarts":    "maximum number of crashed nodes that restart",
-	"faults":      "maximum total number of faults",
-	"lossy":       "the only links that lose messages: `lossy=a->b,b->*`",
-	"crashable":   "the only nodes that may crash",
-	"crash-until": "the last time at which a node may crash",
-	"pauses":      "maximum number of pauses, or any",
-	"async":       "single messages can be lost, delayed without bound, reordered and duplicated before EFF; with `reliable`, each arrives exactly once, in any order",
-	"pausable":    "the only nodes that may pause",
-	"skew":        "maximum number of ticks that `localtime` is ahead of `now`",
+	"eot":             "the last time of a run",
+	"eff":             "the first time at which messages are no longer lost",
+	"crashes":         "maximum number of crashed nodes",
+	"nodes":           "the nodes: `nodes=a,b,c`",
+	dedalus.AcceptKey: "the codes of the warnings that do not withhold a pass: `accept-doubt=unread,no-match`",
+	roleKey:           "the nodes of a role, instead of the declared ones: `role=writer=w1,w2,w3`",
+	"delay":           "maximum message delay, in rounds",
+	"loss":            "`no`: messages are not lost",
+	"twice":           "`yes`: messages may be duplicated",
+	"fifo":            "`yes`: each link delivers in FIFO order",
+	"restarts":        "maximum number of crashed nodes that restart",
+	"faults":          "maximum total number of faults",
+	"lossy":           "the only links that lose messages: `lossy=a->b,b->*`",
+	"crashable":       "the only nodes that may crash",
+	"crash-until":     "the last time at which a node may crash",
+	"pauses":          "maximum number of pauses, or any",
+	"async":           "single messages can be lost, delayed without bound, reordered and duplicated before EFF; with `reliable`, each arrives exactly once, in any order",
+	"pausable":        "the only nodes that may pause",
+	"skew":            "maximum number of ticks that `localtime` is ahead of `now`",
 }
 
 // builtinDocs are the hover texts for built-in relations.

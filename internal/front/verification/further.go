@@ -1,13 +1,16 @@
 package verification
 
 import (
+	"cmp"
 	"context"
 
+	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/decide/doubt"
 	"molly/internal/decide/tolerance"
 	"molly/internal/output/text"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 func (r Result) problem() decide.Problem {
@@ -24,13 +27,16 @@ func (r Result) Lengthen(ctx context.Context, why *text.Explained) {
 }
 
 // LookFurther searches beyond the given bounds of a certified verdict or, after a pass without bounds, with
-// one more node. It returns nil for any other result, and if the new node shows nothing.
+// one more node. If the spec states its delay, longer delays share that work. It returns nil for any other result, and if
+// the searches after a pass without bounds show nothing.
 func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Further {
 	if r.Kind != verify.Certified || r.OnlyClaims || r.Doubts.Mistake() != nil {
 		return nil
 	} else if r.Choice != nil {
-		return r.oneMoreNode(ctx, progress)
+		return r.beyondProof(ctx, progress)
 	}
+	var spent meter.Work
+	ctx = meter.Counting(ctx, &spent)
 	further := &text.Further{Answer: r.Question.ProvedBeyond()}
 	further.Stored = further.Answer != nil
 	if !further.Stored {
@@ -43,10 +49,33 @@ func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Fu
 			further.Theorems = nil
 		}
 	}
+	if !further.Fails() && r.Question.Spec.EFF > 1 {
+		further.Margin = r.margin(ctx, r.problem(), max(r.work, meter.Second)-spent)
+	}
 	return further
 }
 
-func (r Result) oneMoreNode(ctx context.Context, progress func(string)) *text.Further {
+// beyondProof follows a pass without bounds.
+func (r Result) beyondProof(ctx context.Context, progress func(string)) *text.Further {
+	var spent meter.Work
+	work := r.Choice.OneMoreNodeWork()
+	margin := r.margin(meter.Counting(ctx, &spent), r.Choice.Asked, work/2)
+	further := r.oneMoreNode(ctx, max(work-spent, work/2), progress)
+	if margin != nil {
+		further = cmp.Or(further, &text.Further{})
+		further.Margin = margin
+	}
+	return further
+}
+
+func (r Result) margin(ctx context.Context, p decide.Problem, work meter.Work) *prove.Witness {
+	if r.Question.Source().Stated().Delay == nil || !r.Grade().Passes() {
+		return nil
+	}
+	return decide.Margin(ctx, p, work)
+}
+
+func (r Result) oneMoreNode(ctx context.Context, work meter.Work, progress func(string)) *text.Further {
 	asked := r.Choice.Asked
 	row := tolerance.OneMoreNode(ctx, r.Question.Source().Program, asked.Spec, asked.Nodes)
 	if row == nil || !r.Grade().Passes() {
@@ -54,7 +83,6 @@ func (r Result) oneMoreNode(ctx context.Context, progress func(string)) *text.Fu
 	}
 	grown := row.Problem(asked.Options)
 	grown.OpenEOT, grown.OpenEFF = asked.OpenEOT, asked.OpenEFF
-	work := r.Choice.OneMoreNodeWork()
 	answer, err := decide.Briefly(ctx, grown, work, func(step string) { progress("with " + row.Assumption + "; " + step) })
 	if err == nil && (answer.Verdict == nil || answer.Verdict.Kind != verify.Counterexample) {
 		return nil

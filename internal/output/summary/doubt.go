@@ -2,19 +2,56 @@ package summary
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
+	"molly/failure"
+	"molly/internal/base/numeral"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
-// stateDoubts tells the user how to resolve the doubt that keeps a result from being a pass.
-func (s *Summary) stateDoubts(g verify.Grounds) {
-	if mistake := g.Doubts.Mistake(); mistake != nil {
+// listedDoubts limits the comments that a summary prints. The warnings themselves are all printed.
+const listedDoubts = 12
+
+// stateDoubts tells the user how to resolve the doubts that keep a result from being a pass. late is the run of the
+// doubt about the network, or nil.
+func (s *Summary) stateDoubts(g verify.Grounds, late *prove.Witness) {
+	if late != nil {
+		s.AddCommand(NoteRow, "outside this failure model, an invariant is violated if "+faultsOf(late.Scenario), s.witness(late))
+	}
+	doubts := g.Doubts
+	if mistake := doubts.Mistake(); mistake != nil {
 		s.withholdProofs()
 		s.weakHeadline(mistake.Reason())
-		s.AddCommand(NextRow, fmt.Sprintf("resolve the warning, or if it is intended, add this comment to %s:", mistake.Place()), mistake.Comment)
-	} else if vacuous := g.Doubt(); vacuous != nil {
-		s.AddCommand(NextRow, fmt.Sprintf("if the invariant is meant to be vacuous, add this comment to %s:", vacuous.Place()), vacuous.Comment)
+	} else if g.Doubt() == nil {
+		return
 	}
+	for i, d := range doubts[:min(len(doubts), listedDoubts)] {
+		advice := "resolve the warning, or if it is intended, add this comment to %s:"
+		if d.Code == verify.CodeVacuous {
+			advice = "if the invariant is meant to be vacuous, add this comment to %s:"
+		} else if d.Code == verify.CodeLateMessage {
+			fix, _, _ := strings.Cut(d.Hint, ";")
+			s.Add(NextRow, "%s", strings.ReplaceAll(fix, "`", ""))
+			advice = "if they always take one round, add this line to %s:"
+		} else if i > 0 {
+			advice = "likewise for %s:"
+		}
+		s.AddCommand(NextRow, fmt.Sprintf(advice, d.Place()), d.Comment)
+	}
+	if more := len(doubts) - listedDoubts; more > 0 {
+		s.Add(NextRow, "likewise for %s", numeral.Count(more, "more warning"))
+	}
+	if s.subject.Accept != nil {
+		s.AddCommand(NextRow, "to accept every doubt without an edit:", s.subject.Accept(doubts.Codes()))
+	}
+}
+
+// faultsOf lists the faults of a scenario in one line.
+func faultsOf(sc failure.Scenario) string {
+	faults := slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool { return f.Kind == failure.Input })
+	return strings.Join(faults.Summary(), "; ")
 }
 
 // withholdProofs removes the statements that someone could cite, and the advice on further searches. They are about a spec

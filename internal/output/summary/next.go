@@ -26,6 +26,10 @@ func (s *Summary) adviseAfterSearch(a *decide.Answer, o obstacle.Set) {
 	if s.adviseOnLateInputs(o.Lemmas) {
 		return // no search can prove such a property
 	}
+	if a.Shortfall() == decide.Postponed {
+		s.adviseOnPostponement()
+		return
+	}
 	s.adviseOnClosest(a)
 	switch {
 	case errors.Is(a.Limit, context.Canceled):
@@ -87,7 +91,11 @@ func (s *Summary) adviseOnClosest(a *decide.Answer) {
 func (s *Summary) edit(o obstacle.Set) string {
 	sequences := counter.Sequences(s.subject.Program.WithoutFaults())
 	isEndless := func(q counter.Sequence) bool { return !q.IsLimited() }
-	return o.Edit(sequences != nil && !slices.ContainsFunc(sequences, isEndless))
+	p := s.subject.Program
+	return o.Edit(obstacle.Counters{
+		AreLimited: sequences != nil && !slices.ContainsFunc(sequences, isEndless),
+		CarryLoad:  len(p.Invariants()) > len(decide.SafetyNames(p)) && hasInputs(p),
+	})
 }
 
 // adviseOnEdit names the change of the spec that can give a proof.
@@ -103,12 +111,21 @@ func (s *Summary) adviseOnEdit(a *decide.Answer, o obstacle.Set) {
 	}
 }
 
+// adviseOnPostponement follows a search in which inputs can always come too late.
+func (s *Summary) adviseOnPostponement() {
+	if s.subject.Program.Transients == nil {
+		s.advise(useTransient, "")
+	}
+	s.advise("to check only the runs whose inputs stop, give the may clauses a last time; that hides a livelock under steady load", "")
+}
+
+const useTransient = "instead of pre and post, derive a relation that holds while pre holds without post, and declare it transient"
+
 // adviseOnLateInputs names the property that can replace pre and post, if the obstacle of the lemmas calls for it.
 func (s *Summary) adviseOnLateInputs(lemmas *obstacle.Obstacle) (advised bool) {
 	if lemmas == nil || !(obstacle.LateInput.Has(lemmas) || obstacle.LateInput.Has(lemmas.Cause)) {
 		return false
 	}
-	s.advise("instead of pre and post, derive a relation that holds while pre holds without post, "+
-		"and declare it transient", "")
+	s.advise(useTransient, "")
 	return true
 }

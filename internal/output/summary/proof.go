@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
-	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/spec/obstacle"
@@ -153,37 +152,4 @@ func (s *Summary) failedProof(r *prove.Result, smaller *decide.Answer) {
 	obstacles.Proof = obstacle.OrStated(obstacles.Proof, r.Reason)
 	s.proofObstacle(obstacles, r.Growing, ObstacleRow)
 	s.adviseAfterProof(r, obstacles, smaller)
-}
-
-// beyondModel notes a violation, unless it is nil, that takes a wider failure model than the requested one.
-func (s *Summary) beyondModel(asked failure.Spec, w *prove.Witness) {
-	if w == nil {
-		return
-	}
-	if command := s.witness(w); command != "" {
-		s.AddCommand(NoteRow, Fragile(asked, w)+":", command)
-	} else {
-		s.Add(NoteRow, "%s. Under %v, the scenario is %v.", Fragile(asked, w), w.Spec, w.Scenario)
-	}
-}
-
-// Fragile describes a violation that takes a wider failure model than the requested one.
-func Fragile(asked failure.Spec, w *prove.Witness) string {
-	var added []string
-	add := func(isNew bool, faults string) {
-		if isNew {
-			added = append(added, faults)
-		}
-	}
-	add(!asked.Async, "an asynchronous network")
-	add(asked.Reliable, "an unreliable network")
-	add(w.Spec.Lossy != asked.Lossy, "faults on all links")
-	add(w.Spec.MaxFaults != asked.MaxFaults, "any number of faults")
-	add(w.Spec.Restarts > asked.Restarts, "more restarts")
-	add(w.Spec.Pauses > asked.Pauses, "any pauses")
-	text := "a never rule is violated outside this failure model"
-	if added != nil {
-		text += ", with " + numeral.And(added)
-	}
-	return text
 }

@@ -18,8 +18,13 @@ func (s *Summary) suggestRanges(spec failure.Spec, hasDoubts bool) {
 		return
 	}
 	// The last constants are those of the file that includes the others, and margins follow their timeouts.
+	constants := s.subject.Variable.Constants()
+	isOther := func(k dedalus.Constant) bool { return !s.subject.Variable.TimesSafety(k) }
+	if timeouts := slices.DeleteFunc(slices.Clone(constants), isOther); len(timeouts) > 0 {
+		constants = timeouts
+	}
 	var flags []string
-	for _, k := range slices.Backward(s.subject.Variable.Constants()) {
+	for _, k := range slices.Backward(constants) {
 		hasRoom := len(flags) == 0 || (len(flags) == 1 && spec.Skew == 0 && spec.Delay == 0)
 		if k.Use != dedalus.DurationUse || k.Value.Type() != datalog.Integer || !hasRoom {
 			continue

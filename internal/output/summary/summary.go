@@ -46,6 +46,8 @@ type Subject struct {
 	// Run returns the command for one run, and Prove the one that establishes a claim. Each may be nil, or return "".
 	Run   func(failure.Spec, failure.Scenario) string
 	Prove func(*claim.Claim) string
+	// Accept, if set, returns the user's command with some accepted doubts.
+	Accept func(codes []string) string
 }
 
 // FirstLine returns the verdict as one sentence.
@@ -110,10 +112,7 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 		s.givenBounds(v, err)
 		s.boundedHeadline(v, nil)
 	}
-	if a != nil {
-		s.beyondModel(a.Asked.Spec, a.Fragile())
-	}
-	s.stateDoubts(v.Grounds())
+	s.stateDoubts(v.Grounds(), a.Fragile())
 	s.qualifyPass()
 	s.suggestRanges(v.Spec, v.Doubts != nil)
 	return s
@@ -130,8 +129,7 @@ func OfProof(subject Subject, r *prove.Result, smaller *decide.Answer) *Summary 
 	} else {
 		s.failedProof(r, smaller)
 	}
-	s.beyondModel(r.Options.Spec, r.Fragile)
-	s.stateDoubts(r.Grounds())
+	s.stateDoubts(r.Grounds(), r.Fragile)
 	s.qualifyPass()
 	s.suggestRanges(r.Options.Spec, r.Doubts != nil)
 	return s

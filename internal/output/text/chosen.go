@@ -10,18 +10,21 @@ import (
 	"molly/internal/output/summary"
 	"molly/internal/spec/implies"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // Further is the result of looking beyond the bounds of a certified verdict.
 type Further struct {
-	*decide.Answer
-	Err error // an error in the program, or in Molly, under other bounds
+	*decide.Answer       // nil if there is only a margin
+	Err            error // an error in the program, or in Molly, under other bounds
 	// Grown is set if the search had more nodes instead of larger bounds.
 	Grown *tolerance.Row
 	// Stored means that a certificate has replaced the search.
 	Stored bool
 	// Doubt is set if it withholds a proof for longer runs.
 	Doubt *verify.Doubt
+	// Margin is a violation under a longer delay than the stated one, or nil. It is no failure of the spec.
+	Margin *prove.Witness
 }
 
 // Command returns the command that shows the counterexample or the error, or "".
@@ -49,7 +52,7 @@ func (f *Further) Proves() bool { return f != nil && f.Err == nil && f.Answer.Wh
 
 // Fails reports whether the search, which may be nil, has found a counterexample or an error.
 func (f *Further) Fails() bool {
-	return f != nil && (f.Err != nil || (f.Verdict != nil && f.Verdict.Kind == verify.Counterexample))
+	return f != nil && (f.Err != nil || (f.Answer != nil && f.Verdict != nil && f.Verdict.Kind == verify.Counterexample))
 }
 
 // Place returns how the search differs from the user's problem.
@@ -83,15 +86,32 @@ func (f *Further) withoutPass() string {
 	return "a further search finds no violation in longer runs either"
 }
 
-// LookedFurther prints the note that follows a certified verdict.
+// LookedFurther prints the note that follows a certified verdict, if there is one.
 func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	p := &printer{Style: style, w: w}
-	p.note(f.notes(style, s)...)
+	if notes := f.notes(style, s); notes != nil {
+		p.note(notes...)
+	}
 	return p.err
 }
 
-// notes states the result of the search.
-func (f *Further) notes(style Style, s Subject) []summary.Statement {
+// notes states the results of the searches, which may be nil. The verdict itself states a proof.
+func (f *Further) notes(style Style, s Subject) (notes []summary.Statement) {
+	if f == nil {
+		return nil
+	}
+	if f.Answer != nil && !f.Proves() {
+		notes = f.notesOfAnswer(style, s)
+	}
+	if w := f.Margin; w != nil {
+		s.Spec = w.Spec
+		text := fmt.Sprintf("a brief search of longer delays finds a violation with delay=%d, and none with less:", w.Spec.Delay)
+		notes = append(notes, summary.Statement{Text: text, Command: s.Command("explain", w.Scenario)})
+	}
+	return notes
+}
+
+func (f *Further) notesOfAnswer(style Style, s Subject) []summary.Statement {
 	beyond := f.Place()
 	notes := []summary.Statement{{Command: f.Command(s)}}
 	switch note := &notes[0]; {
@@ -106,8 +126,6 @@ func (f *Further) notes(style Style, s Subject) []summary.Statement {
 		}
 	case f.Doubt != nil:
 		note.Text = "longer runs are not proved, because " + f.Doubt.Reason()
-	case f.Proves():
-		note.Text = f.theorem()
 	default:
 		note.Text = "a short search could not decide longer runs; without eot and eff, verify searches longer"
 	}

@@ -98,13 +98,26 @@ func (s Subject) SearchCommand(o verify.Options) string {
 	return text
 }
 
+// acceptCommand returns the user's command line with some accepted doubts.
+func (s Subject) acceptCommand(codes []string) string {
+	words := []string{"molly"}
+	for _, argument := range s.Arguments {
+		words = append(words, Quote(argument))
+	}
+	end := slices.Index(words, "--") // only files can follow it
+	if end < 0 {
+		end = len(words)
+	}
+	return strings.Join(slices.Insert(words, end, "--"+dedalus.AcceptKey, strings.Join(codes, ",")), " ")
+}
+
 // CheckCommand returns the command line that checks a certificate.
 func (s Subject) CheckCommand(file string) string {
 	words := append([]string{"molly", "check-certificate", Quote(file)}, s.loaderFlags()...)
 	return strings.Join(words, " ") + " " + strings.Join(s.quotedFiles(), " ")
 }
 
-// loaderFlags returns the -I, -D and --role flags.
+// loaderFlags returns the flags -I, -D, --role and --accept-doubt.
 func (s Subject) loaderFlags() (words []string) {
 	for _, dir := range s.Include {
 		words = append(words, "-I", Quote(dir))

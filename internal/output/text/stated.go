@@ -39,10 +39,8 @@ func State(s Subject, r Search, why Explained) Stated {
 		faults := r.Choice.Unresolved.Scenario
 		stated.Run = []summary.Row{{Topic: "Run", Statements: []summary.Statement{{Text: faultsOf(faults), Command: s.Command("run", faults)}}}}
 	}
-	if r.Further != nil && !r.Further.Proves() {
-		for _, note := range r.Further.notes(Style{}, s) {
-			stated.Summary.AddCommand(summary.NoteRow, note.Text, note.Command)
-		}
+	for _, note := range r.Further.notes(Style{}, s) {
+		stated.Summary.AddCommand(summary.NoteRow, note.Text, note.Command)
 	}
 	return stated
 }

@@ -31,6 +31,8 @@ type Subject struct {
 	Unfinished bool
 	// Variable is the source of Program if the command accepts ranges for its constants, and otherwise nil.
 	Variable *dedalus.Program
+	// Arguments has the user's command line without the name of the program, or is nil.
+	Arguments []string
 }
 
 // Name names the program in a sentence.

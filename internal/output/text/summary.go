@@ -17,7 +17,7 @@ const topicWidth = len(summary.ExcludedRow + "  ")
 // summarized returns the subject of a summary.
 func (s Subject) summarized() summary.Subject {
 	isRole := func(definition string) bool { return strings.HasPrefix(definition, dedalus.RolePrefix) }
-	return summary.Subject{
+	sum := summary.Subject{
 		Name: s.Name(), Program: s.Program, Outcomes: s.Outcomes, Prove: s.ClaimCommand,
 		HasSizes: slices.ContainsFunc(s.Define, isRole), Variable: s.Variable,
 		Run: func(spec failure.Spec, faults failure.Scenario) string {
@@ -26,6 +26,10 @@ func (s Subject) summarized() summary.Subject {
 			return under.Command("run", faults)
 		},
 	}
+	if s.Arguments != nil {
+		sum.Accept = s.acceptCommand
+	}
+	return sum
 }
 
 // ClaimCommand returns the command that establishes a claim about the subject again.

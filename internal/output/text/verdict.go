@@ -24,7 +24,7 @@ type Search struct {
 
 	Choice *decide.Answer // nil unless Molly chose the bounds
 	// Further, if set, has looked beyond the given bounds. If it has a proof, [Verdict] prints that, and
-	// the caller should not call [LookedFurther].
+	// [LookedFurther] the rest.
 	Further *Further
 }
 

@@ -50,7 +50,7 @@ type Prove struct {
 	// if an invariant is proved, the constants and guards that stop a counter, such as MaxTerm=4;
 	// larger values are not covered
 	CounterLimits []string `json:"counter_limits,omitempty"`
-	// a violation of a never rule under a wider failure model, if the proof search has met one
+	// for the doubt late-message, the run that violates a never rule
 	Fragile *ProofWitness `json:"fragile,omitempty"`
 	// for a proof by lemmas, their number; state_bits then counts its tuples
 	Lemmas *int `json:"lemmas,omitempty"`

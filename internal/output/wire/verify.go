@@ -81,7 +81,7 @@ type Verify struct {
 	Claim *Claim `json:"claim,omitempty"`
 	// the claim for proved_invariants
 	SafetyClaim *Claim `json:"safety_claim,omitempty"`
-	// a violation of a never rule under a wider failure model, if the proof search has met one
+	// for the doubt late-message, the run that violates a never rule
 	Fragile *ProofWitness `json:"fragile,omitempty"`
 	// without EOT or EFF, how far the verdict reaches; spec then has the bounds that Molly chose
 	Chosen *Reach `json:"chosen,omitempty"`
@@ -94,6 +94,8 @@ type Verify struct {
 	OutOfReach []string `json:"out_of_reach,omitempty"`
 	// with --look-further, the result of a short search beyond certified bounds, or with one more node
 	Further *Reach `json:"further,omitempty"`
+	// with --look-further, a violation of a never rule under the shortest delay that was found to have one
+	Margin *ProofWitness `json:"margin,omitempty"`
 	// the verdict on each invariant and reachability claim
 	Properties []PropertyVerdict `json:"properties,omitempty"`
 	Warnings   []Diagnostic      `json:"warnings"`  // warnings about the program

@@ -26,3 +26,27 @@ func Forbidding(p *datalog.Program, rules []*datalog.Rule) *datalog.Program {
 	q.Strata, _ = datalog.Stratify(len(q.Relations), q.Dependencies())
 	return &q
 }
+
+// Removing returns a program with the same runs, in which a delete rule fires only if its tuple is there.
+func Removing(p *datalog.Program) *datalog.Program {
+	q := *p
+	q.Rules = slices.Clone(p.Rules)
+	for i, r := range q.Rules {
+		if !Deletes(p, &r) {
+			continue
+		}
+		present := datalog.Literal{Kind: datalog.Positive, Pos: r.Pos}
+		present.Atom.Relation, _ = p.Lookup(p.SourceName(r.Head.Relation))
+		for _, t := range r.Head.Args {
+			present.Atom.Args = append(present.Atom.Args, t.Term)
+		}
+		q.Rules[i].Body = append(slices.Clip(r.Body), present)
+	}
+	q.Strata, _ = datalog.Stratify(len(q.Relations), q.Dependencies())
+	return &q
+}
+
+// Deletes reports whether a rule stands for a delete rule of the source.
+func Deletes(p *datalog.Program, r *datalog.Rule) bool {
+	return p.Relations[r.Head.Relation].Purpose == datalog.DeleteHelper
+}

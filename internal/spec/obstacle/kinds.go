@@ -185,6 +185,5 @@ const (
 	BeyondEOT       Kind = "the proof covers only runs that are longer than the given EOT"
 	ClaimBeyond     Kind = "the invariants hold, but a claim was reached only beyond the given bound"
 	ViolationBeyond Kind = "the invariant is violated beyond the given bound"
-	Postponed       Kind = "late inputs or choices can always postpone recovery until the run ends; " +
-		"give may clauses a last time, or declare the waiting relation transient"
+	Postponed       Kind = "late inputs or choices can always postpone recovery until the run ends"
 )

@@ -23,12 +23,14 @@ func Scope(u *unit.Unit, c *ast.Clause) {
 	for _, k := range c.Counts {
 		inner := &ast.Clause{Body: k.Premises}
 		names, bound := inner.VariableNames(), ast.BoundVariables(inner)
-		switch v := k.Variable; {
-		case v.Kind != datalog.Variable || !names[v.Name]:
-			u.Fail(v.Span, "aggregate", "count requires a variable of its premises", "write `count<M : vote(N, M)>`")
-		case outside[v.Name]:
-			u.Fail(v.Span, "aggregate", fmt.Sprintf("the counted variable %s is also used outside the count", v.Name),
-				"rename it inside the count")
+		for _, v := range k.Variables {
+			switch {
+			case v.Kind != datalog.Variable || !names[v.Name]:
+				u.Fail(v.Span, "aggregate", "count requires a variable of its premises", "write `count<M : vote(N, M)>`")
+			case outside[v.Name]:
+				u.Fail(v.Span, "aggregate", fmt.Sprintf("the counted variable %s is also used outside the count", v.Name),
+					"rename it inside the count")
+			}
 		}
 		k.Binds = len(bound) == len(names) && excludesZero(c, k) && !ast.OnlyRoles(k.Premises)
 		local := map[string]string{}
@@ -160,7 +162,7 @@ func Rewrite(s *unit.Desugaring, c *ast.Clause) []*ast.Clause {
 		}
 		with := func(last *ast.Expr) []*ast.Expr { return append(slices.Clip(key), last) }
 		total := s.Helper(c.Name, datalog.CountHelper)
-		counting := c.Rule(total, with(asWritten(k, k.Variable)))
+		counting := c.Rule(total, with(asWritten(k, k.Variables[0])))
 		counting.Cols[len(key)].Aggregate = datalog.Count
 		for _, l := range k.Premises {
 			counting.Body = append(counting.Body, plainPremise(k, l))
@@ -170,6 +172,11 @@ func Rewrite(s *unit.Desugaring, c *ast.Clause) []*ast.Clause {
 		}
 		k.Result.Name = ast.FreshName(taken, "Count")
 		list = append(list, counting)
+		joining := counting // the rule that has the premises
+		if len(k.Variables) > 1 {
+			joining = combinations(s, c, k, counting)
+			list = append(list, joining)
+		}
 		if premise := k.Result.Premise(datalog.Positive, total, with(k.Result)); k.Binds && located {
 			result.Body = append(result.Body, premise)
 		} else {
@@ -181,7 +188,7 @@ func Rewrite(s *unit.Desugaring, c *ast.Clause) []*ast.Clause {
 		name := s.Helper(c.Name, datalog.GroupHelper)
 		group := c.Premise(datalog.Positive, name, key)
 		counting.Name = s.Helper(c.Name, datalog.NonzeroHelper)
-		counting.Body = slices.Insert(counting.Body, 0, group)
+		joining.Body = slices.Insert(joining.Body, 0, group)
 		none := c.Premise(datalog.Negative, counting.Name, with(&ast.Expr{Span: c.Span, Kind: datalog.Wildcard}))
 		groups := given
 		if divides(given) || divides(k.Premises) {
@@ -193,6 +200,25 @@ func Rewrite(s *unit.Desugaring, c *ast.Clause) []*ast.Clause {
 	}
 	result.Body = append(result.Body, later...)
 	return list
+}
+
+// combinations makes a rule count the combinations of several variables. It returns the first of these rules:
+//
+//	p.branch(L, G, A, B) :- premises;
+//	p.count(L, G, sum<One>) :- p.branch(L, G, A, B), One == 1;
+func combinations(s *unit.Desugaring, c *ast.Clause, k *ast.Count, counting *ast.Clause) *ast.Clause {
+	last := len(counting.Cols) - 1
+	columns := counting.Args()[:last]
+	for _, v := range k.Variables {
+		columns = append(columns, asWritten(k, v))
+	}
+	joining := c.Rule(s.Helper(c.Name, datalog.BranchHelper), columns, counting.Body...)
+	one := c.Variable(ast.FreshName(c.VariableNames(), "One"))
+	counting.Cols[last] = ast.Column{Expr: one, Aggregate: datalog.Sum}
+	counting.Body = []*ast.Literal{
+		c.Premise(datalog.Positive, joining.Name, columns), c.Comparison(one, datalog.Equal, c.Constant(datalog.Int(1))),
+	}
+	return joining
 }
 
 // plainPremise returns a premise of the count for a rule of its own, in which the local variables can

@@ -129,7 +129,7 @@ func counted(c *ast.Clause, l *ast.Literal) bool {
 		return slices.ContainsFunc(l.Atom.Args[1:], func(arg *ast.Expr) bool { return ast.SameTerm(arg, v) })
 	}
 	if l.Count != nil {
-		return binds(l.Count.Variable) && l.Count.Location() != nil && ast.SameTerm(l.Count.Location(), l.Atom.Args[0])
+		return slices.ContainsFunc(l.Count.Variables, binds) && l.Count.Location() != nil && ast.SameTerm(l.Count.Location(), l.Atom.Args[0])
 	}
 	return c.Timing != datalog.Asynchronous && slices.ContainsFunc(c.Cols, func(col ast.Column) bool {
 		return col.Aggregate == datalog.Count && binds(col.Expr) && ast.SameTerm(c.Cols[0].Expr, l.Atom.Args[0])

@@ -98,11 +98,9 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	out.Warnings = b.String()
 	r.Further = r.LookFurther(ctx, func(string) {})
 	out.Text, out.Document, err = r.Report(ctx, len(r.Findings))
-	if r.Further != nil && !r.Further.Proves() {
-		b.Reset()
-		_ = text.LookedFurther(&b, text.Style{}, q.Subject(), r.Further)
-		out.Text += b.String()
-	}
+	b.Reset()
+	_ = text.LookedFurther(&b, text.Style{}, q.Subject(), r.Further)
+	out.Text += b.String()
 	return out, err
 }
 

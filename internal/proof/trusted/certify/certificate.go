@@ -43,6 +43,9 @@ type Certificate struct {
 	// Refined is [datalog.Program.RefinedChoices].
 	Refined bool `json:"refined,omitempty"`
 
+	// AcceptedDoubts has the codes of the warnings that were accepted without a comment. No check depends on it.
+	AcceptedDoubts []string `json:"accepted_doubts,omitempty"`
+
 	// For a counterexample: its faults in order, such as O(a,b,1); its inputs in order, such as
 	// bcast("a", "x")@2; and its violations, sorted: missing tuples such as post("b", "hello")@4, and
 	// `never` tuples at their first times.
@@ -76,7 +79,7 @@ const (
 )
 
 // version is the format version of new certificates. Older ones have the same syntax.
-const version = 7
+const version = 8
 
 // The section markers of a certificate file.
 const (

@@ -23,6 +23,8 @@ type Proof struct {
 	Caps        map[string]int64 `json:"caps,omitempty"`
 	Recovery    int              `json:"recovery"`          // or [UnknownRecovery]
 	Inboxes     bool             `json:"inboxes,omitempty"` // the program has queues
+	// AcceptedDoubts has the codes of the warnings that were accepted without a comment. No check depends on it.
+	AcceptedDoubts []string `json:"accepted_doubts,omitempty"`
 	Invariant
 }
 
