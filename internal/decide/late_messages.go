@@ -9,6 +9,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
+	"molly/hazard/solver"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/runs/random"
@@ -163,12 +164,27 @@ func (p Problem) briefViolation(ctx context.Context, work meter.Work) (_ *prove.
 	if v == nil || v.Kind != verify.Counterexample {
 		return nil, a.WholeProof() != nil, nil
 	}
-	w := &prove.Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario}
-	shrinking, cancel := meter.WithLimit(ctx, work/runsPart)
-	defer cancel()
-	if small, err := random.Shrink(shrinking, p.Program, p.options(w.Spec), w.Scenario, random.Fit{EOT: true, EFF: true}); err == nil {
-		w.Spec, w.Scenario = small.Spec, small.Scenario
-	}
+	w := p.smallest(ctx, &prove.Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario}, work/2)
 	w.Violated, _, err = p.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario)
 	return w, false, err
+}
+
+// smallest removes the needless faults of a violation and, if some work suffices, finds one with the fewest.
+func (p Problem) smallest(ctx context.Context, w *prove.Witness, work meter.Work) *prove.Witness {
+	ctx, cancel := meter.WithLimit(ctx, work)
+	defer cancel()
+	if small, err := random.Shrink(ctx, p.Program, p.options(w.Spec), w.Scenario, random.Fit{EOT: true, EFF: true}); err == nil {
+		w = &prove.Witness{Spec: small.Spec, Scenario: small.Scenario}
+	}
+	if w.Scenario.Size() <= 1 {
+		return w
+	}
+	o := p.options(w.Spec)
+	o.Spec.EOT += reactionRounds // one fault can take longer than several
+	o.Spec.EFF, o.Spec.Inputs = o.Spec.EOT, nil
+	o.Earliest, o.Solver = true, solver.CDCL
+	if v, err := verify.Verify(ctx, p.Program, o); err == nil && v.Kind == verify.Counterexample && v.Findings[0].Scenario.Size() < w.Scenario.Size() {
+		return &prove.Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario}
+	}
+	return w
 }

@@ -67,7 +67,7 @@ func codesOf(t *testing.T, text string) ([]string, dedalus.Diagnostics) {
 // its fixed program has none.
 func TestPage(t *testing.T) {
 	// A program text alone cannot trigger these codes.
-	outside := []string{"32-bits", "encoding", "file", "given-up", "included-faults", "inferred-nodes", "observe", "second-opinion", "stale-figure", "two-headers", "unfinished"}
+	outside := []string{"32-bits", "encoding", "file", "given-up", "included-faults", "inferred-nodes", "late-message", "observe", "second-opinion", "stale-figure", "two-headers", "unfinished"}
 	page := sections(t)
 	for _, c := range dedalus.Codes() {
 		programs, there := page[c.Name]

@@ -4,6 +4,7 @@ package slips
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"molly/dedalus/syntax"
@@ -20,10 +21,12 @@ const (
 	String   Kind = "misspelled string"
 	Columns  Kind = "exchanged columns"
 	Timing   Kind = "wrong or missing @next or @async"
+	Other    Kind = "another variable of the rule"
+	Stale    Kind = "stale name after a rename"
 )
 
 // Kinds lists all kinds.
-var Kinds = []Kind{Relation, Variable, Constant, String, Columns, Timing}
+var Kinds = []Kind{Relation, Variable, Constant, String, Columns, Timing, Other, Stale}
 
 // Slip replaces a range of bytes in a file.
 type Slip struct {
@@ -48,21 +51,29 @@ func In(f *syntax.File) (list []Slip) {
 		list = append(list, Slip{kind, f, first.Pos.Offset, last.Pos.Offset + len(last.Value), text})
 	}
 	for _, c := range f.Clauses {
+		variables := variablesOf(c)
 		for i, role := range c.Roles() {
 			t := c.Tokens[i]
 			switch role {
 			case syntax.RoleHead, syntax.RolePremise, syntax.RoleNegated, syntax.RoleStable:
 				replace(Relation, t, t, misspell(t.Value))
+				replace(Stale, t, t, staleName)
 				for _, first := range exchangeable(c.Tokens[i+1:]) {
 					a, b := c.Tokens[i+1+first], c.Tokens[i+3+first]
 					replace(Columns, a, b, b.Value+", "+a.Value)
 				}
 			case syntax.RoleVariable:
 				replace(Variable, t, t, misspell(t.Value))
+				for _, other := range variables {
+					if other != t.Value {
+						replace(Other, t, t, other)
+					}
+				}
 			case syntax.RoleConstant:
 				replace(Constant, t, t, misspell(t.Value))
 			case syntax.RoleText:
 				replace(String, t, t, `"`+misspell(strings.Trim(t.Value, `"`))+`"`)
+				replace(Stale, t, t, `"`+staleName+`"`)
 			case syntax.RoleTime:
 				if other, found := otherTiming[t.Value]; found {
 					replace(Timing, t, t, other)
@@ -72,6 +83,19 @@ func In(f *syntax.File) (list []Slip) {
 		}
 	}
 	return list
+}
+
+// staleName resembles no name of a spec.
+const staleName = "formerly"
+
+// variablesOf lists the distinct variables of a clause.
+func variablesOf(c *syntax.Clause) (names []string) {
+	for i, role := range c.Roles() {
+		if name := c.Tokens[i].Value; role == syntax.RoleVariable && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 var otherTiming = map[string]string{"next": "async", "async": "next"}

@@ -21,7 +21,7 @@ import (
 )
 
 var (
-	programs = flag.Int("programs", volume.Tiered(18, 120, 1200), "how many copies with a slip to verify")
+	programs = flag.Int("programs", volume.Tiered(24, 160, 1600), "how many copies with a slip to verify")
 	seed     = flag.Uint64("seed", 1, "selects the specs and the slips")
 )
 
@@ -183,6 +183,28 @@ func TestLawNoPassWithADoubt(t *testing.T) {
 	if 4*searched < *programs {
 		t.Errorf("only %d of %d copies reached a search", searched, *programs)
 	}
+}
+
+// Few slips cause only warnings that are marked as harmless, so this test finds those among many, without a search.
+func TestLawNoSlipHidesBehindAHarmlessWarning(t *testing.T) {
+	all, random := subjects(t), rand.New(rand.NewPCG(*seed, 28))
+	count := 16 * *programs
+	var n tally
+	for range count {
+		s := all[random.IntN(len(all))]
+		slips := s.slips[Kinds[random.IntN(len(Kinds))]]
+		if slips == nil {
+			continue
+		}
+		slip, sources := slips[random.IntN(len(slips))], s.sources
+		sources.Overlay = map[string]string{slip.File.Name: slip.Apply()}
+		p, err := sources.Load(t.Context(), s.file)
+		if err == nil && doubtful(p.Findings()) != nil && verify.DoubtsIn(p.Program, p.Findings()) == nil {
+			s.fixBounds(t)
+			s.try(t, slip, &n)
+		}
+	}
+	t.Logf("of %d copies, these have only harmless warnings: %+v", count, n)
 }
 
 // Few random slips hide the flaw, so a small sample may have none. This one does, and the checker must see its warning.
