@@ -18,7 +18,7 @@ import (
 //go:embed verify/*.go verify/*/*.go verify/internal/*/*.go viz/*.go viz/*/*.go viz/internal/*/*.go export/*/*.go
 //go:embed node/*.go node/predicate/*.go node/trace/*.go explore/*.go explore/*/*.go history/*.go
 //go:embed internal/base/*/*.go internal/bdd/*.go internal/facts/*.go internal/facts/*/*.go internal/spec/*/*.go internal/legacy
-//go:embed internal/lint/*.go internal/explain/*/*.go internal/runs/*/*.go
+//go:embed internal/lint/*.go internal/warn/*.go internal/explain/*/*.go internal/runs/*/*.go
 //go:embed internal/proof/*/*.go internal/proof/*/*/*.go internal/decide/*.go internal/decide/*/*.go
 //go:embed internal/code/dedalus/*.go internal/output/*/*.go internal/output/wire/schema.json
 //go:embed internal/front/verification/*.go internal/front/playground/engine/*.go internal/front/playground/wasm/*.go

@@ -39,9 +39,9 @@ go("c")@1; req("s", 1)@async :- go(_);
 		`persistent req; w(S) :- req(S, _); transient w;`: "a restart erases req",
 		`ghost w; w(S) :- req(S, _); transient w;`:        "",
 
-		`role r = "s"; persistent n(N, K) key(N) default 0 at r; w(N) :- n(N, 0); transient w;`: "a restart erases n",
-		`role r = "c"; persistent n(N, K) key(N) default 0 at r; w(N) :- n(N, 0); transient w;`: "",
-		`role r = "c"; persistent w; w(N) :- boot(N), r(N); transient w;`:                       "",
+		`role r = "s"; persistent n(N, K) key(N) default 0 at r; w(N) :- n(N, 1); n(N, 1)@next :- req(N, _); transient w;`: "a restart erases n",
+		`role r = "c"; persistent n(N, K) key(N) default 0 at r; w(N) :- n(N, 0); transient w;`:                            "",
+		`role r = "c"; persistent w; w(N) :- boot(N), r(N); transient w;`:                                                  "",
 
 		`a("c")@1..; b("c")@1..; transient a, b within 2;`:          "bounds only b, not a",
 		`a("c")@1..; b("c")@1..; transient a within 1, b within 2;`: "",

@@ -108,7 +108,8 @@ func (c *checker) wideExemptions() error {
 		}
 		d := c.wide(x, fmt.Sprintf("this exemption disables the invariant if any node fails: under %v, pre is empty in every execution with a crash or outage", c.Spec))
 		d.Hint = "exempt only the failed node, as in `notin crash(N, N, _)`: the first column of crash is the observer and the second is the failed node"
-		c.add(d)
+		names := func(t datalog.Term) bool { return t.Kind != datalog.Wildcard }
+		c.addUnless(!slices.ContainsFunc(c.literal(x).Atom.Args, names), d) // notin crash(_, _, _) says just that
 	}
 	return nil
 }

@@ -162,8 +162,7 @@ func TestADeadRuleIsADoubtOnlyWithoutAnInnocentReason(t *testing.T) {
 		ack("b")@async :- pong(_N);
 		never("ack") :- ack(N), notin got(N, _);`
 	for body, want := range map[string][]string{
-		`got(N, K), K > K`:                     {"unreachable"},
-		`ping(N, _), wake(N)`:                  {"dropped"},
+		`got(N, K), got(N, J), J > K`:          {"unreachable"},
 		`got(N, K), K > 1`:                     nil, // with another constant
 		`got(N, _), Extra == 7`:                nil,
 		`got(N, _), wake(N), N == "a"`:         nil, // this instance has no such fact

@@ -59,9 +59,9 @@ func TestStatuses(t *testing.T) {
 		inconclusive bool
 	}{
 		"each status": {text: `// molly: eot=3 eff=2 crashes=0 nodes=a,b
-			item("a", 1)@1; item("a", 2)@1; item("a", 7)@1; item("a", 9)@4;
+			item("a", 1)@1; item("a", 2)@1; item("a", 7)@1; item("a", 9)@4; // lint:ignore horizon for a later violation
 			got("b", K)@async :- item("a", K), K != 7, K != 9, K != 2, K > 0;
-			note(N, K) :- got(N, K);
+			note(N, K) :- got(N, K); // lint:ignore unread for a change of the state alone
 			never("large", N) :- got(N, K), K > 5;`,
 			want: []string{
 				`rule for got("b", K)@async: changes-outcome`, "premise K != 7: violates", "premise K != 9: violates-later",

@@ -94,7 +94,7 @@ func TestParseCertificate(t *testing.T) {
 	must(t, err)
 	text := string(file)
 	for _, damaged := range []string{
-		"", text[:len(text)/2], text + "{}", strings.Replace(text, " 13\n", " 14\n", 1), strings.Replace(text, "recovery", "k", 1),
+		"", text[:len(text)/2], text + "{}", strings.Replace(text, " 14\n", " 15\n", 1), strings.Replace(text, "recovery", "k", 1),
 	} {
 		if _, err := ParseCertificate([]byte(damaged)); err == nil {
 			t.Errorf("accepted %q", damaged)

@@ -106,7 +106,7 @@ func TestCountedCopiesProveNothingUnderDuplication(t *testing.T) {
 func TestTheCheckOfCountedCopiesRejectsForgeries(t *testing.T) {
 	p := parse(t, "// molly: async=reliable\n"+polledCounter)
 	file := byLemmas(t, p, nil).Certificate(p).Bytes()
-	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 13\n", " 8\n", 1))); err == nil {
+	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 14\n", " 8\n", 1))); err == nil {
 		t.Error("version 8 has the field counts_copies")
 	}
 	for reason, forge := range map[string]func(*Certificate){

@@ -67,7 +67,7 @@ func TestTheCheckOfLemmasRejectsDamage(t *testing.T) {
 		return c
 	}
 	must(t, stored().Check(t.Context(), p))
-	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 13\n", " 4\n", 1))); err == nil {
+	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 14\n", " 4\n", 1))); err == nil {
 		t.Error("version 4 has the field abstraction")
 	}
 	for reason, damage := range map[string]func(*Certificate){
@@ -134,7 +134,7 @@ func TestLemmasRefineTheAbstraction(t *testing.T) {
 			t.Fatalf("%s\n%s (%s)", source, r.Verdict, r.NoLemmas)
 		}
 		wider := r.Options.Spec.WithAsync()
-		wider.EOT, wider.EFF, wider.Crashes, wider.Restarts = 8, 8, 2*wider.Crashes, 4*wider.Restarts
+		wider.EOT, wider.EFF, wider.Crashes, wider.Restarts = 8, 8, 4*wider.Crashes, 4*wider.Restarts
 		a := r.Invariant.Abstraction
 		if got := fmt.Sprint(a.CountsRestarts, a.ConsumesMessages, a.ConsumesQueued); got != want {
 			t.Errorf("%s\nthe precision is %s, want %s", source, got, want)

@@ -275,10 +275,10 @@ func TestInterleavedCertificate(t *testing.T) {
 	c, err := ParseCertificate(file)
 	must(t, err)
 	must(t, c.Check(t.Context(), p))
-	if !strings.HasPrefix(string(file), formatName+" 13\n") {
+	if !strings.HasPrefix(string(file), formatName+" 14\n") {
 		t.Errorf("the certificate is %s", file)
 	}
-	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 13\n", " 4\n", 1))); err == nil {
+	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 14\n", " 4\n", 1))); err == nil {
 		t.Error("version 4 has the field interleaved")
 	}
 

@@ -179,7 +179,7 @@ func TestTheCheckOfProgressRejectsDamage(t *testing.T) {
 		must(t, err)
 		return c
 	}
-	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 13\n", " 8\n", 1))); err == nil {
+	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 14\n", " 8\n", 1))); err == nil {
 		t.Error("version 8 has the field progress")
 	}
 	for _, hint := range [][]int{nil, {-1, 0, 0, 1 << 30}} {

@@ -35,7 +35,7 @@ func TestLemmasTiePartsToTheirHeader(t *testing.T) {
 	c, err := ParseCertificate(file)
 	must(t, err)
 	must(t, c.Check(t.Context(), p))
-	if _, err := ParseCertificate(bytes.Replace(file, []byte(" 13\n"), []byte(" 8\n"), 1)); err == nil {
+	if _, err := ParseCertificate(bytes.Replace(file, []byte(" 14\n"), []byte(" 8\n"), 1)); err == nil {
 		t.Error("version 8 has the field ties_parts")
 	}
 	c.Abstraction.TiesParts = false

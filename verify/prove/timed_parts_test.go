@@ -52,7 +52,7 @@ func TestTimedPartsAreProvedOnlyOnTheirNetwork(t *testing.T) {
 	unmarked := read()
 	unmarked.Abstraction.IgnoresParts = false // its extent would have every network
 	wantRejection(t, unmarked.Check(t.Context(), p), "the part declaration at test.ded:2")
-	if _, err := ParseCertificate(bytes.Replace(file, []byte(" 13\n"), []byte(" 12\n"), 1)); err == nil {
+	if _, err := ParseCertificate(bytes.Replace(file, []byte(" 14\n"), []byte(" 12\n"), 1)); err == nil {
 		t.Error("version 12 has the field ignores_parts")
 	}
 }

@@ -27,7 +27,7 @@ func TestTheCheckOfTimedLemmasRejectsDamage(t *testing.T) {
 		return c
 	}
 	must(t, stored().Check(t.Context(), p))
-	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 13\n", " 8\n", 1))); err == nil {
+	if _, err := ParseCertificate([]byte(strings.Replace(string(file), " 14\n", " 8\n", 1))); err == nil {
 		t.Error("version 8 has the field timing")
 	}
 	for reason, damage := range map[string]func(*Abstraction){

@@ -19,7 +19,10 @@ func IdleAggregates(u *unit.Unit, p *datalog.Program) {
 		isExtreme := func(t datalog.HeadTerm) bool { return t.Aggregate == datalog.Min || t.Aggregate == datalog.Max }
 		column := slices.IndexFunc(r.Head.Args, isExtreme)
 		head := p.Relations[r.Head.Relation]
-		if column < 0 || r.Generated() || head.For != "" || head.Key != nil {
+		followsLeader := slices.ContainsFunc(r.Body, func(l datalog.Literal) bool { // it is the last part of min<L, R>
+			return l.Kind == datalog.Positive && p.Relations[l.Atom.Relation].Purpose == datalog.LeadingHelper
+		})
+		if column < 0 || followsLeader || r.Generated() || head.For != "" || head.Key != nil {
 			continue
 		}
 		var groups []string

@@ -361,6 +361,9 @@ func (g *generator) count(readable int, node, value string) (premise, term strin
 	case n == 2:
 		return "count<LV : " + inner + "> + 1 > count<LV : " + g.atom(g.IntN(readable), node, "_", "LV") + ">", value
 	case n == 3 && node == "M":
+		if g.IntN(2) == 0 {
+			return "count<LN, LV : " + g.atom(id, "LN", "_", "LV") + "> " + g.of(">= 2", "< 3"), value
+		}
 		return "count<LN : " + g.atom(id, "LN", "_", g.of("_", "B")) + "> " + g.of(">= 2", "< 2"), value
 	}
 	return "count<LV : " + inner + "> " + g.of(">= 1", ">= 2", "== 0", "< 2", "> D", "!= 1"), value

@@ -243,10 +243,14 @@ func (in *interpreter) values(exprs []*syntax.Expr, b binding) (t tuple, defined
 func (in *interpreter) value(e *syntax.Expr, b binding) (v datalog.Value, defined bool) {
 	switch {
 	case e.Count != nil:
-		distinct := map[datalog.Value]bool{}
+		distinct := map[string]bool{}
 		for _, inner := range in.solve(e.Count.Body.Literals, b) {
-			counted, _ := lookup(inner, e.Count.Variable.Value)
-			distinct[counted] = true
+			var counted []datalog.Value
+			for _, variable := range e.Count.Variables {
+				value, _ := lookup(inner, variable.Value)
+				counted = append(counted, value)
+			}
+			distinct[datalog.FormatTuple("", counted)] = true
 		}
 		return datalog.Int(int64(len(distinct))), true
 	case e.Token.Type == syntax.String:

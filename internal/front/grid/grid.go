@@ -172,7 +172,10 @@ func (t *Table) survey(ctx context.Context, search Search, finished func(cell in
 			t.Cells[i].Result = Result{Verdict: Unchecked}
 			err = t.decide(ctx, i, search)
 		}
-		if err = cmp.Or(err, finished(i)); err != nil {
+		if err != nil {
+			return nil, err
+		}
+		if err := finished(i); err != nil {
 			return nil, err
 		}
 	}

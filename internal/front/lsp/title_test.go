@@ -14,7 +14,7 @@ func TestTitleIsNoPassWithoutCheckedInvariant(t *testing.T) {
 		"no proof":         {Kind: verify.Certified, Unproved: true},
 		verify.NoInvariant: {Kind: verify.Certified, OnlyClaims: true},
 	} {
-		if got := titleOf(v); !strings.Contains(got, want) || strings.Contains(got, "✓") {
+		if got := titleOf(nil, v); !strings.Contains(got, want) || strings.Contains(got, "✓") {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

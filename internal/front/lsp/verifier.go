@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"molly"
+	"molly/dedalus/datalog"
 	"molly/hazard/solver"
 	"molly/internal/base/memlimit"
 	"molly/internal/base/numeral"
@@ -100,7 +101,7 @@ func (v *verifier) verifyDirective(ctx context.Context, key, path string, p *mol
 	if q.Choice.WholeProof() != nil && verdict.Grade() == verify.GradePass {
 		return "✓ " + q.Choice.Claim().Short(), nil
 	}
-	return titleOf(verdict), nil
+	return titleOf(q.Datalog(), verdict), nil
 }
 
 // show publishes the preliminary result of a job.
@@ -310,7 +311,7 @@ func (p *program) canonical() string {
 }
 
 // titleOf summarizes a verdict in one line.
-func titleOf(v *molly.Verdict) string {
+func titleOf(p *datalog.Program, v *molly.Verdict) string {
 	switch unchecked := v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached); {
 	case v.Kind == verify.Counterexample && len(v.Findings[0].Scenario) == 0:
 		return "✗ counterexample without any fault"
@@ -333,7 +334,7 @@ func titleOf(v *molly.Verdict) string {
 	case v.Inconclusive() != "":
 		return "inconclusive: " + v.Inconclusive()
 	case v.Grade().Passes():
-		title := "✓ " + claim.Certified(nil, verify.Options{Spec: v.Spec, Nodes: v.Nodes}, claim.Part{}).Short()
+		title := "✓ " + claim.Certified(p, verify.Options{Spec: v.Spec, Nodes: v.Nodes}, claim.Part{}).Short()
 		if v.Scenarios != nil {
 			title += ": " + numeral.CountBig(v.Scenarios, "scenario")
 		}

@@ -86,17 +86,20 @@ func TestNoObstacleQuotesTheErrorOfAContext(t *testing.T) {
 
 func TestEdit(t *testing.T) {
 	grows := obstacle.ManyValues.In("term")
+	const hides = ", which hides any violation that needs further values"
+	limited := obstacle.Counters{AreLimited: true}
 	for _, c := range []struct {
-		set     obstacle.Set
-		guarded bool
-		want    string
+		set      obstacle.Set
+		counters obstacle.Counters
+		want     string
 	}{
-		{obstacle.Set{Proof: obstacle.EffortUsed.New()}, false, ""},
-		{obstacle.Set{Proof: grows}, false, "give the rules that increase term a guard, such as K < Max"},
-		{obstacle.Set{Proof: grows}, true, "lower the limits of the counters, for example with -D"},
-		{obstacle.Set{Proof: grows, Lemmas: obstacle.BoundedTransient.In("waits")}, true, "declare waits transient without within"},
+		{obstacle.Set{Proof: obstacle.EffortUsed.New()}, obstacle.Counters{}, ""},
+		{obstacle.Set{Proof: grows}, obstacle.Counters{}, "give the rules that increase term a guard, such as K < Max" + hides},
+		{obstacle.Set{Proof: grows}, obstacle.Counters{CarryLoad: true}, ""},
+		{obstacle.Set{Proof: grows}, limited, "lower the limits of the counters, for example with -D" + hides},
+		{obstacle.Set{Proof: grows, Lemmas: obstacle.BoundedTransient.In("waits")}, limited, "declare waits transient without within"},
 	} {
-		if got := c.set.Edit(c.guarded); got != c.want {
+		if got := c.set.Edit(c.counters); got != c.want {
 			t.Errorf("the edit for %+v is %q, want %q", c.set, got, c.want)
 		}
 	}
