@@ -30,14 +30,14 @@ func unstatedNetwork(ctx context.Context, source *dedalus.Program, a *decide.Ans
 	if proof.Fragile == nil {
 		return nil
 	}
-	w.Text = "the spec does not say how late messages can be, and " + neededFault(proof.Fragile.Scenario) + " violates an invariant"
-	network := "async=yes"
+	w.Text = "the spec does not state its network, and " + neededFault(proof.Fragile.Scenario) + " violates an invariant"
+	network, faults := "async=yes", "late or duplicated"
 	if spec := proof.Fragile.Spec; !spec.Async {
-		network = fmt.Sprint("delay=", spec.Delay)
+		network, faults = fmt.Sprint("delay=", spec.Delay), "late"
 	} else if reliable {
-		network = "async=reliable"
+		network, faults = "async=reliable", "late"
 	}
-	w.Hint = "if messages can be late, add `" + network + "` to the directive, and fix the protocol"
+	w.Hint = "if messages can be " + faults + ", add `" + network + "` to the directive, and fix the protocol"
 	w.Hint += "; otherwise state the timing, such as `delay=0`"
 	return []verify.Warning{w}
 }

@@ -88,7 +88,7 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 		how.Progress = func(step string) { o.Progress(prove.Progress{Phase: step, Smaller: true}) }
 	}
 	source := a.Question.Source().Program
-	problem := decide.ProofProblem(p, source, o)
+	problem := decide.ProofProblem(source.Datalog(), source, o)
 	var interim *decide.Answer
 	o.Interim = func(r *prove.Result) {
 		part := &decide.Answer{Asked: problem, Attempt: r}
