@@ -65,6 +65,9 @@ func (p *Program) OnlyMoves(id RelID) (isDeleted bool) {
 			continue
 		}
 		needed := slices.DeleteFunc(p.premiseNames(&deletion), func(premise string) bool { return premise == name })
+		if len(needed) == 0 {
+			needed = []string{name}
+		}
 		forwards := func(r Rule) bool {
 			premises := p.premiseNames(&r)
 			lacks := func(premise string) bool { return !slices.Contains(premises, premise) }

@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
+	"molly/internal/spec/counter"
 	"molly/internal/spec/obligation"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
@@ -224,8 +225,12 @@ func (d *deepening) narrow() bool {
 	return true
 }
 
-// starves reports whether a counterexample that only ends too early lasts if some of its inputs repeat forever.
+// starves reports whether a counterexample that only ends too early lasts if some of its inputs repeat forever. Without
+// a counter, that is left to the proof, whose loop is exact.
 func (d *deepening) starves(ctx context.Context, v *verify.Verdict) bool {
+	if counter.Sequences(d.problem.Program) == nil {
+		return false
+	}
 	run := d.problem.violationOf(v)
 	limited, cancel := meter.WithLimit(ctx, starvingWork)
 	defer cancel()

@@ -67,11 +67,12 @@ func TestWaitsThatARestartDoesNotHide(t *testing.T) {
 	const phase = `persistent phase(N, P) key(N) default "looking"; phase(N, "busy")@next :- localtime(N, 2); transient waits;`
 	const token = `persistent token; token("a")@1; peer("a", "b")@1..; peer("b", "a")@1..; waits(N) :- token(N); transient waits;`
 	checkCode(t, "hidden-wait", frame, map[string]string{
-		phase + `waits(N) :- phase(N, "looking");`:                              "",
-		phase + `waits(N) :- phase(N, P), P != "busy";`:                         "",
-		phase + `waits(N) :- phase(N, "busy");`:                                 "a restart erases phase",
-		token + `delete token(N)@next, token(M)@async :- token(N), peer(N, M);`: "",
-		token + `delete token(N)@next :- token(N), peer(N, _);`:                 "a restart erases token",
+		phase + `waits(N) :- phase(N, "looking");`:                                         "",
+		phase + `waits(N) :- phase(N, P), P != "busy";`:                                    "",
+		phase + `waits(N) :- phase(N, "busy");`:                                            "a restart erases phase",
+		token + `delete token(N)@next, token(M)@async :- token(N), peer(N, M);`:            "",
+		token + `delete token(N)@next :- token(N); token(M)@async :- boot(N), peer(N, M);`: "a restart erases token",
+		token + `delete token(N)@next :- token(N), peer(N, _);`:                            "a restart erases token",
 	})
 }
 

@@ -42,7 +42,7 @@ func (c *Claim) provisos() (list []string) {
 		list = append(list, IfRestarted)
 	}
 	if c.sampledDelays {
-		list = append(list, "if messages take one round (longer delays were only sampled)")
+		list = append(list, "if messages take one round, as longer delays were only sampled")
 	}
 	return append(list, Accepting(c.program)...)
 }

@@ -52,6 +52,7 @@ func Settle(ctx context.Context, source *dedalus.Program, a *decide.Answer) {
 		return
 	}
 	static, found := staticWarnings(ctx, source, a), search(ctx, source, a, proof)
+	found = slices.DeleteFunc(found, func(w verify.Warning) bool { return w.Code == "silent-node" && isLeftOut(source, w.Node) })
 	found = append(found, unstatedNetwork(ctx, source, a, proof)...)
 	a.Warnings = append(dedalus.Diagnostics{}, source.Unignored(static)...)
 	for _, w := range found {
@@ -67,6 +68,13 @@ func Settle(ctx context.Context, source *dedalus.Program, a *decide.Answer) {
 			v.Doubts = slices.Concat(doubts, vacuityOfVerdict(source, a.Asked.Program, v))
 		}
 	}
+}
+
+// isLeftOut reports whether a node has no role although the user has resized one. A smaller instance keeps such nodes.
+func isLeftOut(source *dedalus.Program, node string) bool {
+	isGiven := func(r dedalus.Role) bool { return r.Given }
+	hasNode := func(r dedalus.Role) bool { return slices.Contains(r.Nodes, node) }
+	return slices.ContainsFunc(source.Roles(), isGiven) && !slices.ContainsFunc(source.Roles(), hasNode)
 }
 
 // search returns the warnings that depend on the runs that an answer covers. The proof may be nil, or unfinished.

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"slices"
 	"strings"
 
 	"molly/dedalus"
@@ -40,12 +41,21 @@ func (s Subject) Name() string { return strings.Join(s.Files, " ") }
 
 // Title names the program with the flags that change it.
 func (s Subject) Title() string {
-	s.Include = nil
-	words := append([]string{s.Name()}, s.loaderFlags()...)
+	words := s.titleWords()
 	for _, name := range s.Selected {
 		words = append(words, "--invariant", Quote(name))
 	}
 	return strings.Join(words, " ")
+}
+
+// titleWords returns the name and the definitions of the program. They include the doubts that its directive accepts.
+func (s Subject) titleWords() []string {
+	s.Include = nil
+	if s.Program != nil && s.Program.AcceptedDoubts != nil {
+		accepts := func(definition string) bool { return strings.HasPrefix(definition, dedalus.AcceptPrefix) }
+		s.Define = append(slices.DeleteFunc(slices.Clone(s.Define), accepts), dedalus.AcceptPrefix+strings.Join(s.Program.AcceptedDoubts, ","))
+	}
+	return append([]string{s.Name()}, s.loaderFlags()...)
 }
 
 // shown returns a failure model as prose writes it.

@@ -66,8 +66,7 @@ func sweepTitle(s Subject, o sweep.Options) string {
 
 // sweptName names a program with the flags that change its meaning.
 func sweptName(s Subject) string {
-	s.Include = nil
-	words := append([]string{s.Name()}, s.loaderFlags()...)
+	words := s.titleWords()
 	if s.Outcomes == verify.FailureFree {
 		words = append(words, "--outcomes", "failure-free")
 	}
