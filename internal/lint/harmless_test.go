@@ -23,7 +23,8 @@ func TestOnlyAPossibleSlipIsADoubt(t *testing.T) {
 		code, text string
 		want       dedalus.Class
 	}{
-		{"single-use", `never("y", X) :- got(_, X, Colour), X == "y";`, dedalus.Harmless},
+		{"single-use", `never("y", X) :- got(_, X, Colour), notin say("a", X, _);`, dedalus.Harmless},
+		{"single-use", `never("y", X) :- got(_, X, Colour), X != "red";`, dedalus.Doubt},
 		{"single-use", `never("y", X) :- got(_, X, _), got(_, Y, _);`, dedalus.Doubt},
 		{"single-use", `seen(N, X) :- got(N, X, Colour); never("y", X) :- seen(_, X), X == "y";`, dedalus.Doubt},
 		{"unread", `total(N, 1, 2, 3) :- got(N, _, _);`, dedalus.Harmless},

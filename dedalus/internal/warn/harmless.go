@@ -68,11 +68,11 @@ func fitsNowhere(u *unit.Unit, p *datalog.Program, c *ast.Clause, own *ast.Atom,
 	held := p.ColumnStrings(u.NodeNames())
 	id, _ := p.Lookup(own.Name)
 	if id == datalog.NoRelation || len(held(id, column)) == 0 {
-		return false // an integer can also be a constant, or belong into a comparison
+		return false // an integer can also be a constant
 	}
 	for _, l := range c.Body {
 		if l.Atom == nil {
-			continue
+			return false // the variable may belong into this comparison
 		}
 		other, _ := p.Lookup(l.Atom.Name)
 		if other == datalog.NoRelation {
