@@ -205,6 +205,11 @@ func TestSizeLimits(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"most operators", fact + sum(maxOperators) + sum(maxOperators), "[]"},
 		{"too many operators", fact + sum(maxOperators+1), "[syntax:2]"},
+		{"latest time", "p(\"a\")@1000000000;", "[]"},
+		{"too late a fact", "p(\"a\")@9223372036854775807;", "[time:1]"},
+		{"too late an input", "may p(\"a\")@9223372036854775806..9223372036854775807;", "[time:1]"},
+		{"too late an end", "p(\"a\")@1000000000..1000000001;", "[time:1]"},
+		{"too late a premise", fact + "q(N) :- p(N, _), p(N, 1)@1000000001;", "[time:2]"},
 		{"most range facts", ranges, "[unbound:11]"},
 		{"too many range facts", ranges + "p(\"a\", 1)@2..2;\np(\"a\", 1)@2..3;", "[unbound:11 time:12]"},
 	} {

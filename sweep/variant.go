@@ -5,8 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"molly/dedalus"
 	"molly/dedalus/datalog"
 )
+
+// maxVariants limits the combinations of shifts, which are all listed before the first is verified.
+const maxVariants = 10_000
 
 // Shift sweeps the facts of a relation over time: its earliest fact is placed at each of From … To.
 type Shift struct {
@@ -38,12 +42,19 @@ func (v Variant) Shift(p *datalog.Program) (*datalog.Program, error) {
 }
 
 // Variants returns all combinations of the shifts, with the last one varying fastest. Without
-// shifts, it returns the unmodified program. It fails if the program has no facts of some relation.
+// shifts, it returns the unmodified program. It fails if the program has no facts of some relation,
+// if a time is in no run, or if there are too many combinations.
 func Variants(p *datalog.Program, shifts []Shift) ([]Variant, error) {
 	list := []Variant{nil}
 	for _, s := range shifts {
 		if _, err := (Shifted{Relation: s.Relation, Time: s.From}).Shift(p); err != nil {
 			return nil, err
+		}
+		if s.From < 1 || s.To > dedalus.LargestEOT {
+			return nil, fmt.Errorf("cannot shift %s to %d..%d: times must be between 1 and %d", s.Relation, s.From, s.To, dedalus.LargestEOT)
+		}
+		if len(list)*(s.To-s.From+1) > maxVariants {
+			return nil, fmt.Errorf("the shifts have more than %d combinations of times; use shorter ranges", maxVariants)
 		}
 		var next []Variant
 		for _, v := range list {

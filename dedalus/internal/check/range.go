@@ -33,3 +33,7 @@ func rangeShape(u *unit.Unit, c *ast.Clause) {
 
 // MaxTime is the last round of the longest run.
 const MaxTime = 100_000
+
+// maxStatedTime limits the times in a program. One beyond MaxTime is valid and never arrives, but
+// adding a number of rounds to it must not overflow, even in 32 bits.
+const maxStatedTime = 1_000_000_000

@@ -122,6 +122,9 @@ func absolute(u *unit.Unit, m ast.TimeSuffix, consequence string) bool {
 		u.Fail(m.Span, "time", fmt.Sprintf("@%s is not a time", m.Word), hint)
 	case m.Time < 1:
 		u.Fail(m.Span, "time", fmt.Sprintf("invalid time %s", m.Word), "times begin at 1")
+	case max(m.Time, m.Last()) > maxStatedTime:
+		u.Fail(m.Whole, "time", fmt.Sprintf("time %d is too large", max(m.Time, m.Last())),
+			fmt.Sprintf("the longest run ends at time %d", MaxTime))
 	default:
 		u.Times = append(u.Times, unit.Timed{Span: m.Span, Time: m.Time, Consequence: consequence, Line: u.Line(m.Pos)})
 		return true
