@@ -10,6 +10,7 @@ import (
 
 	"molly/explore/replay"
 	"molly/internal/base/atomicfile"
+	"molly/internal/base/textfile"
 	"molly/internal/front/cli"
 	"molly/internal/legacy"
 	"molly/internal/output/wire"
@@ -18,9 +19,8 @@ import (
 
 // baselineFlags are the flags of test that save verdicts and compare with saved ones.
 type baselineFlags struct {
-	save    string          // the file to write, or ""
-	changed []string        // the files to compare with
-	earlier expect.Baseline // the content of save before the run
+	save    string   // the file to write, or ""
+	changed []string // the files to compare with
 }
 
 func (f *baselineFlags) register(c *cobra.Command) {
@@ -29,16 +29,25 @@ func (f *baselineFlags) register(c *cobra.Command) {
 	c.Flags().StringArrayVar(&f.changed, "changed", nil, "compare the verdicts with the baseline in `file` (repeatable)")
 }
 
-// read reads the baseline that --save-baseline updates, and returns those of --changed, concatenated.
+// stored returns the baseline that --save-baseline updates, or nil if there is none.
+func (f *baselineFlags) stored() (b expect.Baseline, err error) {
+	if info := atomicfile.Stored(f.save); info == nil || info.Size() == 0 {
+		return nil, nil
+	}
+	text, err := textfile.ReadFileRaw(f.save, textfile.MaxSize)
+	if err == nil {
+		b, err = wire.ReadBaseline(text)
+	}
+	if err != nil {
+		return nil, usageError("--save-baseline %s: %v\nTo start a new baseline, remove the file", quote(f.save), err)
+	}
+	return b, nil
+}
+
+// read checks the baseline that --save-baseline updates, and returns those of --changed, concatenated.
 func (f *baselineFlags) read(t *tool) (expect.Baseline, error) {
-	if info := atomicfile.Stored(f.save); info != nil && info.Size() > 0 {
-		text, err := t.ReadFile(f.save)
-		if err == nil {
-			f.earlier, err = wire.ReadBaseline(text)
-		}
-		if err != nil {
-			return nil, usageError("--save-baseline %s: %v\nTo start a new baseline, remove the file", quote(f.save), err)
-		}
+	if _, err := f.stored(); err != nil {
+		return nil, err
 	}
 	var all expect.Baseline
 	for _, name := range f.changed {
@@ -84,7 +93,17 @@ func (f *baselineFlags) write(found outcomes, end *cli.Outcome, removed func(exp
 		end.Text += "--save-baseline: nothing was written because some tests have no result"
 		return nil
 	}
-	updated, err := f.earlier.Update(expect.NewBaseline(found.judged()), removed)
+	// Another run, such as that of another shard, may have updated the file since this one began.
+	unlock, err := atomicfile.Lock(f.save)
+	if err != nil {
+		return usageError("--save-baseline: %v", err)
+	}
+	defer unlock()
+	earlier, err := f.stored()
+	if err != nil {
+		return err
+	}
+	updated, err := earlier.Update(expect.NewBaseline(found.judged()), removed)
 	if err != nil {
 		return usageError("--save-baseline %s: %v", quote(f.save), err)
 	}

@@ -99,12 +99,12 @@ func TestWrite(t *testing.T) {
 	}
 }
 
-// A regular file, or a new one in an existing directory, is writable. Devices and directories are
-// not.
+// A regular file, a device, or a new file in an existing directory, is writable. A directory is not.
 func TestWritable(t *testing.T) {
 	dir := t.TempDir()
 	for path, want := range map[string]string{
 		filepath.Join(dir, "new"):        "",
+		os.DevNull:                       "",
 		dir:                              "not a regular file",
 		filepath.Join(dir, "no", "file"): "no such directory: " + filepath.Join(dir, "no"),
 	} {

@@ -1,5 +1,6 @@
 // Package atomicfile writes Molly's output files and directories. A write is atomic, obeys the
-// umask, an existing mode and symbolic links, and replaces only earlier output of the same kind.
+// umask and symbolic links, keeps an existing mode and owner, and replaces only earlier output of
+// the same kind.
 package atomicfile
 
 import (
@@ -8,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
 )
 
 // Refused reports why a file or directory must not be written.
@@ -15,17 +17,28 @@ type Refused struct{ Path, Why string }
 
 func (e *Refused) Error() string { return fmt.Sprintf("%s: %s", e.Path, e.Why) }
 
-// Writable returns an error if Write could not replace the path atomically, because it is not a
-// regular file or its directory does not exist.
+// Writable returns an error if Write would fail because the path is a directory, its name is too
+// long, or its directory does not exist.
 func Writable(path string) error {
-	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+	switch info, err := os.Stat(path); {
+	case err == nil && info.IsDir():
 		return errors.New("not a regular file")
+	case err == nil:
+		return nil
+	case errors.Is(err, syscall.ENAMETOOLONG):
+		return syscall.ENAMETOOLONG
 	}
 	folder := filepath.Dir(path)
 	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
 		return fmt.Errorf("no such directory: %s", folder)
 	}
 	return nil
+}
+
+// InPlace reports whether a path is a pipe, a device or a standard stream, which a write does not replace.
+func InPlace(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.IsDir() && Stored(path) == nil
 }
 
 // Stored returns the regular file at a path. It returns nil if there is none, or if the path is
@@ -84,19 +97,37 @@ func Write(path string, kind *Kind, content []byte) error {
 		return err
 	}
 	if info, err := os.Stat(path); err == nil {
-		if !info.Mode().IsRegular() {
-			return os.WriteFile(path, content, 0o666)
-		}
-		if stream := standardStream(info); stream != nil {
+		if stream := standardStream(info); stream != nil { // it may be a socket, which cannot be opened
 			_, err := stream.Write(content)
 			return err
+		}
+		if !info.Mode().IsRegular() {
+			return os.WriteFile(path, content, 0o666)
 		}
 	}
 	target, err := followLinks(path)
 	if err != nil {
 		return err
 	}
-	return Blame(path, replace(target, content))
+	return Blame(path, replaceAnyName(target, content))
+}
+
+// replaceAnyName is replace for a name of any valid length. The libraries extend the name for their
+// temporary file, so a long one is written under a shorter name first.
+func replaceAnyName(path string, content []byte) error {
+	old := Stored(path)
+	if len(filepath.Base(path)) <= maxStem {
+		return replace(path, content, old)
+	}
+	short := temporaryName(path)
+	if err := replace(short, content, old); err != nil {
+		return err
+	}
+	err := os.Rename(short, path)
+	if err != nil {
+		_ = os.Remove(short) // the first error is the cause
+	}
+	return err
 }
 
 // Replace rewrites an existing file that the caller has read and edited, such as a spec.

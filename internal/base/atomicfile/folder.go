@@ -1,10 +1,10 @@
 package atomicfile
 
 import (
-	"crypto/rand"
 	"errors"
 	"os"
 	"path/filepath"
+	"sync"
 )
 
 // Folder is a directory that is filled under a temporary name and then renamed.
@@ -12,7 +12,11 @@ type Folder struct {
 	path, temporary string
 	known           Known
 	bytes           int
+	release         func() // ends the lock that marks the temporary directory as in use
 }
+
+// oldSuffix ends the name of earlier output while it is being replaced.
+const oldSuffix = ".old"
 
 // Known reports whether an existing directory, whose entries are names, is earlier output that may
 // be replaced.
@@ -68,7 +72,8 @@ func Check(path string, known Known) error {
 	return nil
 }
 
-// Create starts a directory. The caller must call Finish or Remove.
+// Create starts a directory, and removes those that killed processes had started for the path.
+// The caller must call Finish or Remove.
 func Create(path string, known Known) (*Folder, error) {
 	if err := Check(path, known); err != nil {
 		return nil, err
@@ -77,17 +82,22 @@ func Create(path string, known Known) (*Folder, error) {
 	if err != nil {
 		return nil, err
 	}
-	// os.MkdirTemp would ignore the umask.
-	temporary := filepath.Join(filepath.Dir(path), "."+filepath.Base(path)+"."+rand.Text()[:10])
-	if err := os.Mkdir(temporary, 0o777); err != nil {
+	removeOrphans(path)
+	temporary := temporaryName(path)
+	release, err := acquire(temporary + lockSuffix)
+	if err != nil {
 		return nil, Blame(path, err)
 	}
-	if old, err := os.Stat(path); err == nil {
-		if err := os.Chmod(temporary, old.Mode()); err != nil {
-			return nil, errors.Join(Blame(path, err), os.Remove(temporary))
-		}
+	f := &Folder{path: path, temporary: temporary, known: known, release: sync.OnceFunc(release)}
+	err = os.Mkdir(temporary, 0o777) // os.MkdirTemp would ignore the umask
+	if old, missing := os.Stat(path); err == nil && missing == nil {
+		err = os.Chmod(temporary, old.Mode())
 	}
-	return &Folder{path: path, temporary: temporary, known: known}, nil
+	if err != nil {
+		f.Remove()
+		return nil, Blame(path, err)
+	}
+	return f, nil
 }
 
 // Write adds a file, creating subdirectories as needed.
@@ -105,7 +115,10 @@ func (f *Folder) Write(name string, content []byte) error {
 func (f *Folder) Bytes() int { return f.bytes }
 
 // Remove discards the temporary directory.
-func (f *Folder) Remove() { _ = os.RemoveAll(f.temporary) } // best effort
+func (f *Folder) Remove() {
+	_ = os.RemoveAll(f.temporary) // best effort
+	f.release()
+}
 
 // Finish renames the directory to its final path.
 func (f *Folder) Finish() error {
@@ -114,7 +127,7 @@ func (f *Folder) Finish() error {
 	}
 	old := ""
 	if _, err := os.Lstat(f.path); err == nil {
-		old = f.temporary + ".old"
+		old = f.temporary + oldSuffix
 		if err := os.Rename(f.path, old); err != nil {
 			return Blame(f.path, err)
 		}
@@ -126,6 +139,7 @@ func (f *Folder) Finish() error {
 		}
 		return err
 	}
+	defer f.release()
 	if old != "" {
 		return os.RemoveAll(old)
 	}

@@ -3,17 +3,45 @@
 package atomicfile
 
 import (
+	"io/fs"
 	"path/filepath"
+	"syscall"
 
 	"github.com/google/renameio/v2"
 )
 
-// replace writes a file atomically. A new file obeys the umask, and an existing one keeps its mode.
-func replace(path string, content []byte) error {
+// replace writes a file atomically, with the mode and owner of old. If old is nil, it obeys the umask.
+func replace(path string, content []byte, old fs.FileInfo) error {
 	// By default the file is created in $TMPDIR, and so misses the group and ACL of its directory.
 	folder, _ := filepath.Split(path)
 	if real, err := filepath.EvalSymlinks(folder + "."); err == nil {
 		folder = real
 	}
-	return renameio.WriteFile(path, content, 0o666, renameio.WithTempDir(folder))
+	mode := renameio.WithPermissions(0o666)
+	if old != nil {
+		mode = renameio.WithStaticPermissions(old.Mode().Perm())
+	}
+	file, err := renameio.NewPendingFile(path, mode, renameio.WithTempDir(folder))
+	if err != nil {
+		return err
+	}
+	defer file.Cleanup()
+	if old != nil {
+		keepOwner(file, old)
+	}
+	if _, err := file.Write(content); err != nil {
+		return err
+	}
+	return file.CloseAtomicallyReplace()
+}
+
+// keepOwner gives a file the owner and group of another, as far as the user is permitted to.
+func keepOwner(file *renameio.PendingFile, old fs.FileInfo) {
+	stat, ok := old.Sys().(*syscall.Stat_t)
+	if !ok {
+		return
+	}
+	if err := file.Chown(int(stat.Uid), int(stat.Gid)); err != nil {
+		_ = file.Chown(-1, int(stat.Gid)) // only root can set the owner, but a member can set the group
+	}
 }

@@ -2,12 +2,13 @@ package atomicfile
 
 import (
 	"bytes"
+	"io/fs"
 
 	"github.com/natefinch/atomic"
 )
 
 // replace writes a file atomically. Package renameio does not support Windows, and package atomic
 // ignores the umask, which Windows does not have.
-func replace(path string, content []byte) error {
+func replace(path string, content []byte, _ fs.FileInfo) error {
 	return atomic.WriteFile(path, bytes.NewReader(content))
 }

@@ -15,7 +15,7 @@ import (
 // checkOutput reports, before the work, that a file cannot be written. A device such as
 // /dev/stdout is written in place and needs no check.
 func checkOutput(file string) error {
-	if info, err := os.Stat(file); file == "" || (err == nil && !info.Mode().IsRegular() && !info.IsDir()) {
+	if file == "" || atomicfile.InPlace(file) {
 		return nil
 	}
 	if err := atomicfile.Writable(file); err != nil {

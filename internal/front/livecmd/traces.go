@@ -178,7 +178,8 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 	var kept *group
 	e.Reduced = func(f *search.Failure) {
 		r := reportOf(f)
-		if k.save(r.groups[0]) == nil { // otherwise the last save reports the error
+		// A pipe gets only the last result. If a save fails, the last one reports the error.
+		if !atomicfile.InPlace(k.file) && k.save(r.groups[0]) == nil {
 			kept = r.groups[0]
 		}
 		settle(r)
