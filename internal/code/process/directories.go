@@ -5,12 +5,15 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+
+	"molly/internal/code/live/child"
 )
 
-// directories hands out temporary directories, which nodes use as stable storage.
+// directories hands out temporary directories, which nodes use as stable storage. They belong to a
+// group, which removes them and ends its processes even if Molly is killed.
 type directories struct {
 	lock    sync.Mutex
-	root    string
+	group   *child.Group // nil before the first directory
 	removed bool
 }
 
@@ -20,19 +23,21 @@ func (d *directories) create() (dir string, err error) {
 	if d.removed {
 		return "", errClosed
 	}
-	if d.root == "" {
-		if d.root, err = os.MkdirTemp("", "molly-nodes-"); err != nil {
+	if d.group == nil {
+		if d.group, err = child.NewGroup(); err != nil {
 			return "", err
 		}
 	}
-	return os.MkdirTemp(d.root, "")
+	return os.MkdirTemp(d.group.Dir, "")
 }
 
 func (d *directories) removeAll() {
 	d.lock.Lock()
 	defer d.lock.Unlock()
+	if d.group != nil && !d.removed {
+		d.group.Close()
+	}
 	d.removed = true
-	_ = os.RemoveAll(d.root) // best effort: the result does not depend on it
 }
 
 // empty deletes the contents of a directory. It keeps the directory, which may be the working

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"molly/internal/base/logtail"
+	"molly/internal/code/live/child"
 	"molly/node"
 )
 
@@ -112,48 +113,55 @@ func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 	// Python orders its sets differently in each process unless the hash seed is fixed.
 	cmd.Env = slices.Concat([]string{"PYTHONHASHSEED=0"}, os.Environ(),
 		[]string{"MOLLY_NODE=" + p.programs[i].Name, "MOLLY_DIR=" + dir})
-	in, err := cmd.StdinPipe()
+	c, err := p.start(cmd)
 	if err != nil {
-		return nil, err
-	}
-	out, err := cmd.StdoutPipe()
-	if err != nil {
-		return nil, err
-	}
-	stderr := &logtail.Tail{}
-	cmd.Stderr = stderr
-	cmd.WaitDelay = exitGrace // its children may keep its output open
-	ownGroup(cmd)
-	if err := cmd.Start(); err != nil {
 		return nil, fmt.Errorf("cannot start: %w", err)
 	}
-	var once sync.Once
-	var exitErr error
-	var c *connection
-	c = connect(out, in, p.limit, func() error {
-		once.Do(func() {
-			_ = in.Close()
-			// A process that has closed its output is exiting, so let it finish writing to standard
-			// error.
-			grace := time.Duration(0)
-			if c.gone.Load() || c.finishing.Load() {
-				grace = exitGrace
-			}
-			kill := time.AfterFunc(grace, func() { endGroup(cmd) })
-			if exit, ok := errors.AsType[*exec.ExitError](cmd.Wait()); ok {
-				exitErr = exit
-			}
-			if kill.Stop() {
-				endGroup(cmd)
-			}
-			p.mu.Lock()
-			delete(p.all, c)
-			p.mu.Unlock()
-		})
-		return exitErr
-	})
-	c.dir, c.stderr = dir, stderr
+	c.dir = dir
 	p.all[c] = true
+	return c, nil
+}
+
+// start starts a command whose directory exists, and connects to it.
+func (p *programSource) start(cmd *exec.Cmd) (c *connection, err error) {
+	// The pipe of cmd.StdoutPipe would close when the process exits, before its last output is read.
+	out, childOut, err := os.Pipe()
+	if err != nil {
+		return nil, err
+	}
+	defer childOut.Close()
+	stderr := &logtail.Tail{}
+	cmd.Stdout, cmd.Stderr = childOut, stderr
+	cmd.WaitDelay = exitGrace // its children may keep its output open
+	var running *child.Process
+	in, err := cmd.StdinPipe()
+	if err == nil {
+		running, err = p.dirs.group.Start(cmd)
+	}
+	if err != nil {
+		_ = out.Close() // nothing was read
+		return nil, err
+	}
+	c = connect(out, in, p.limit, sync.OnceValue(func() error {
+		_ = in.Close()
+		// A process that has closed its output is exiting, so let it finish writing to standard error.
+		if c.gone.Load() || c.finishing.Load() {
+			select {
+			case <-running.Done:
+			case <-time.After(exitGrace):
+			}
+		}
+		running.Kill()
+		_ = out.Close()
+		p.mu.Lock()
+		delete(p.all, c)
+		p.mu.Unlock()
+		if state := running.State(); state != nil && !state.Success() {
+			return &exec.ExitError{ProcessState: state}
+		}
+		return nil
+	}))
+	c.stderr = stderr
 	return c, nil
 }
 

@@ -2,6 +2,7 @@
 package child
 
 import (
+	"cmp"
 	"os"
 	"os/exec"
 	"sync"
@@ -19,7 +20,7 @@ type Group struct {
 
 // NewGroup creates the directory. The caller must close the group.
 func NewGroup() (*Group, error) {
-	dir, err := os.MkdirTemp("", "molly-live-")
+	dir, err := os.MkdirTemp("", "molly-nodes-")
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +42,7 @@ type Process struct {
 // Start starts a command. Its output writers must not block once the caller kills it.
 func (g *Group) Start(cmd *exec.Cmd) (*Process, error) {
 	isolate(cmd)
-	cmd.WaitDelay = 5 * time.Second // descendants may keep the pipes open
+	cmd.WaitDelay = cmp.Or(cmd.WaitDelay, 5*time.Second) // descendants may keep the pipes open
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}

@@ -32,7 +32,7 @@ func (p *Process) Pause(paused bool) error {
 }
 
 // A janitor is a shell that cleans up when its input ends, which happens even if Molly is killed.
-// Each line of its input replaces the list of process groups.
+// Each line of its input replaces the list of process groups. A nil janitor does nothing.
 type janitor struct {
 	cmd   *exec.Cmd
 	input io.WriteCloser
@@ -50,12 +50,22 @@ func startJanitor(dir string) (*janitor, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &janitor{cmd, input}, cmd.Start()
+	if err = cmd.Start(); errors.Is(err, os.ErrNotExist) {
+		return nil, nil // a container may have no shell, and its processes end with it
+	}
+	return &janitor{cmd, input}, err
 }
 
-func (j *janitor) watch(ids []int) { fmt.Fprintln(j.input, strings.Trim(fmt.Sprint(ids), "[]")) }
+func (j *janitor) watch(ids []int) {
+	if j != nil {
+		fmt.Fprintln(j.input, strings.Trim(fmt.Sprint(ids), "[]"))
+	}
+}
 
 func (j *janitor) stop() {
+	if j == nil {
+		return
+	}
 	j.input.Close()
 	_ = j.cmd.Wait() // nothing else could clean up
 }
