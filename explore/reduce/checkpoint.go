@@ -20,6 +20,14 @@ func (r *reduction) checkpoint() *checkpoint {
 	return c
 }
 
+// reportReduced passes a new best execution to Options.Reduced, unless the reduction is about to return it.
+func (r *reduction) reportReduced() {
+	if c := r.latest.Load(); r.options.Reduced != nil && c != r.reported && !r.stopped() {
+		r.reported = c
+		r.options.Reduced(c.interrupted(r.original).Trace)
+	}
+}
+
 // header returns the header for the best execution of an original trace.
 func (c *checkpoint) header(original *trace.Trace) trace.Header {
 	h := original.Header

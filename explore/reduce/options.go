@@ -2,6 +2,7 @@ package reduce
 
 import (
 	"molly/explore/schedule"
+	"molly/node/trace"
 )
 
 // Stages is a set of minimization stages.
@@ -47,6 +48,9 @@ type Options struct {
 	// Progress, if not nil, is called at the start of each stage and after each execution outside
 	// the random search.
 	Progress func(Progress)
+	// Reduced, if not nil, is called with the smallest execution so far after each stage that has
+	// changed it.
+	Reduced func(*trace.Trace)
 }
 
 // DefaultRuns is the number of unsuccessful executions that ends the random search.

@@ -32,6 +32,9 @@ type reduction struct {
 	defaultRuns bool // the caller did not set Options.Runs
 
 	latest *atomic.Pointer[checkpoint] // outlives a reduction that hangs
+
+	original *trace.Trace
+	reported *checkpoint // the last one that Options.Reduced has received
 }
 
 // Reduce minimizes a trace that ends in a violation. If the context ends after the initial replay,
@@ -77,7 +80,7 @@ func minimize(
 		}
 	}
 	r := &reduction{ctx: ctx, system: s, options: o.withDefaults(s.Remote, len(events[len(events)-1].Suffix)), failed: map[uint64]bool{}, best: stepsOf(events), events: events}
-	r.latest, r.defaultRuns = latest, o.Runs == 0
+	r.latest, r.original, r.defaultRuns = latest, t, o.Runs == 0
 	fingerprint := v.Fingerprint
 	if o.Any {
 		fingerprint = ""
@@ -221,6 +224,7 @@ func (r *reduction) end() {
 	s.Executions = r.result.Executions - s.Executions
 	s.Elapsed = time.Since(r.begun)
 	r.result.Stages = append(r.result.Stages, s)
+	r.reportReduced()
 }
 
 func (r *reduction) record(name string, events, externals int) {

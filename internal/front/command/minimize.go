@@ -96,8 +96,8 @@ func (m *Minimize) options() (reduce.Options, error) {
 
 var errUnsaved = errors.New("-o")
 
-// Minimize minimizes an execution and saves the result. Stopping early is not an error. If
-// minimization fails after some progress, or saving fails, it returns both a result and the error.
+// Minimize minimizes an execution and saves the result after each stage. Stopping early is not an
+// error. If minimization fails after some progress, or saving fails, it returns both a result and the error.
 func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*reduce.Result, error) {
 	o, err := m.options()
 	if err != nil {
@@ -106,6 +106,12 @@ func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*re
 	if m.Tell != nil {
 		o.Progress = func(at reduce.Progress) {
 			m.Tell(fmt.Sprintf("%s: %d events, %d external, %s", at.Stage, at.Events, at.Externals, count(at.Executions, "execution")))
+		}
+	}
+	if m.Output != "" && !atomicfile.InPlace(m.Output) { // a pipe gets only the last result
+		o.Reduced = func(shorter *trace.Trace) {
+			shorter.Options = s.Words
+			_ = shorter.WriteFile(m.Output) // the last save reports the error
 		}
 	}
 	r, err := reduce.Reduce(ctx, s.System, t, o)
