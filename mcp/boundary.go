@@ -15,8 +15,11 @@ import (
 // boundary is the part of the disk that a tool call may read. The zero value permits nothing.
 type boundary struct {
 	roots   []string // absolute, with symbolic links resolved
-	refusal string   // why other files cannot be read
+	refusal string   // why other files cannot be read, and the remedy
 }
+
+// passText is a remedy for every refusal.
+const passText = "pass the text in program instead"
 
 // newBoundary permits the files below some paths. Refusals refer to them by name.
 func newBoundary(name string, paths ...string) boundary {
@@ -24,7 +27,7 @@ func newBoundary(name string, paths ...string) boundary {
 	for _, path := range paths {
 		b.roots = append(b.roots, resolve(path))
 	}
-	b.refusal = fmt.Sprintf("it is outside %s (%s)", name, strings.Join(b.roots, ", "))
+	b.refusal = fmt.Sprintf("it is outside %s (%s); "+passText, name, strings.Join(b.roots, ", "))
 	return b
 }
 
@@ -52,7 +55,7 @@ func (b boundary) open(name string) (fs.File, error) {
 			return nil, fs.ErrNotExist
 		}
 	}
-	return nil, errors.New(b.refusal + "; pass the text in program instead")
+	return nil, errors.New(b.refusal)
 }
 
 // resolve makes a path absolute, and resolves the symbolic links in the part of it that exists.

@@ -65,10 +65,10 @@ func listRoots(ctx context.Context, call *sdk.CallToolRequest) ([]*sdk.Root, err
 func boundaryOf(ctx context.Context, call *sdk.CallToolRequest) boundary {
 	roots, err := listRoots(ctx, call)
 	if err != nil {
-		return boundary{refusal: fmt.Sprintf("the client did not list its roots (%v)", err)}
+		return boundary{refusal: fmt.Sprintf("the client did not list its roots (%v); "+passText, err)}
 	}
 	if len(roots) == 0 {
-		return newBoundary("the server's working directory", ".")
+		return workingBoundary()
 	}
 	var paths []string
 	for _, root := range roots {

@@ -91,6 +91,22 @@ func TestReadsOnlyBelowTheWorkingDirectory(t *testing.T) {
 	}
 }
 
+func TestReadsNothingInAHomeOrRootDirectory(t *testing.T) {
+	dir := projects(t)
+	for _, name := range []string{"HOME", "USERPROFILE"} {
+		t.Setenv(name, filepath.Join(dir, "private"))
+	}
+	for _, start := range []string{"/", dir, filepath.Join(dir, "private")} {
+		t.Chdir(start)
+		s := session(t, bounded, nil)
+		expectLint(t, s, "add the project as a root", filepath.Join(dir, "private/notes.ded"))
+		expectLint(t, s, "ok: ", "delivery/retry")
+	}
+	t.Setenv("HOME", dir)
+	t.Chdir(filepath.Join(dir, "one"))
+	expectLint(t, session(t, bounded, nil), "ok: ", "ping.ded")
+}
+
 func TestReadsOnlyBelowTheRoots(t *testing.T) {
 	dir := projects(t)
 	t.Chdir(filepath.Join(dir, "private"))
