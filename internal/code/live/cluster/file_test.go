@@ -128,3 +128,14 @@ func TestRestartPolicies(t *testing.T) {
 		}
 	}
 }
+
+func TestDirectoryIsOneWord(t *testing.T) {
+	all := []*cluster.Member{{Index: 0, Dir: `/Ada O'Neil/"0"`, Args: "-v 'a b'"}, {Index: 1, Dir: "/Ada O'Neil/1"}}
+	all[0].All, all[1].All = all, all
+	own, other := all[0].Dir, all[1].Dir
+	got, err := all[0].Words(`s {{.Dir}} '{{.Dir}}/x' -d="{{.Dir}}" {{printf "%q" .Dir}} {{range .All}}{{.Dir}},{{end}} {{.Args}}`)
+	want := []string{"s", own, own + "/x", "-d=" + own, own, own + "," + other + ",", "-v", "a b"}
+	if err != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("got %q, %v, want %q", got, err, want)
+	}
+}

@@ -47,17 +47,40 @@ func (m *Member) Expand(text string) (string, error) {
 	return "", fmt.Errorf("invalid template %.60q: %s", text, problem)
 }
 
-// Words expands the template of a command.
+// Words expands the template of a command. A directory is never split or unquoted, whether or not
+// the template puts it in quotes.
 func (m *Member) Words(text string) ([]string, error) {
-	line, err := m.Expand(text)
+	masked, dirs := m.maskDirs()
+	line, err := masked.Expand(text)
 	if err != nil {
 		return nil, err
 	}
 	words, err := shell.Split(line)
 	if err != nil || len(words) == 0 {
-		return nil, errors.Join(fmt.Errorf("invalid command %q", line), err)
+		return nil, errors.Join(fmt.Errorf("invalid command %q", dirs.Replace(line)), err)
+	}
+	for i, word := range words {
+		words[i] = dirs.Replace(word)
 	}
 	return words, nil
+}
+
+// maskDirs returns a copy of the member in which a plain word stands for each directory, and the
+// replacer that restores the directories.
+func (m *Member) maskDirs() (*Member, *strings.Replacer) {
+	var pairs []string
+	all := make([]*Member, len(m.All))
+	mask := func(member Member) *Member {
+		word := fmt.Sprintf("/molly-directory-%d-of-a-member", member.Index)
+		pairs = append(pairs, word, member.Dir)
+		member.Dir, member.All = word, all
+		return &member
+	}
+	for i, member := range m.All {
+		all[i] = mask(*member)
+	}
+	own := mask(*m)
+	return own, strings.NewReplacer(pairs...)
 }
 
 // Environment expands variables to the form NAME=VALUE. A later map takes precedence.
