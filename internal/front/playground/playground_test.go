@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"time"
 
 	"molly/dedalus"
 	"molly/docs"
@@ -243,6 +244,8 @@ func TestOpen(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("another system opens files in another way")
 	}
+	defer func(before time.Duration) { launchTime = before }(launchTime)
+	launchTime = time.Hour
 	bin := t.TempDir()
 	t.Setenv("PATH", bin)
 	if err := Open(t.Context(), "a page.html"); err == nil {
@@ -265,5 +268,16 @@ func TestOpen(t *testing.T) {
 	here, _ := os.Getwd()
 	if text, err := os.ReadFile(asked); err != nil || string(text) != "file://"+strings.ReplaceAll(here, " ", "%20")+"/a%20page.html\n" {
 		t.Errorf("%s, %v", text, err)
+	}
+	// This launcher is the browser itself, and runs until the test has ended.
+	asked += "-again"
+	script("while [ -d " + bin + " ]; do /bin/sleep 0.1; done")
+	launchTime = time.Millisecond
+	if err := Open(t.Context(), "a page.html"); err != nil {
+		t.Fatal(err)
+	}
+	// The launcher must have started before PATH is restored.
+	for _, err := os.Stat(asked); err != nil; _, err = os.Stat(asked) {
+		time.Sleep(time.Millisecond)
 	}
 }
