@@ -201,11 +201,16 @@ func TestNightlyWorkflow(t *testing.T) {
 	}
 	s := newShell(t, false)
 	s.env = []string{"GITHUB_RUN_ID=7"}
-	s.withCorpus(t)
 	scripts := map[string]string{}
 	for _, step := range w.Jobs["search"].Steps {
 		scripts[step.Name] = shortened(step.Run)
 	}
+	for _, setup := range []string{"", "mkdir corpus; touch corpus/.gitkeep\n"} {
+		if code, output := s.run(t, setup+scripts["Replay"]+"rm -rf corpus"); code != exitOK {
+			t.Errorf("without traces, Replay ends with %d:\n%s", code, output)
+		}
+	}
+	s.withCorpus(t)
 	for _, name := range []string{"Replay", "Search"} {
 		if code, output := s.run(t, scripts[name]); code != exitOK {
 			t.Errorf("%s ends with %d:\n%s", name, code, output)

@@ -1,7 +1,10 @@
 replay:
   extends: .molly
   script:
-    - molly replay corpus --exec --timeout-each 60s --junit replay.xml
+    - | # a new project has no trace yet
+      if find corpus -name '*.trace' -o -name '*.live' 2>/dev/null | grep . >/dev/null; then
+        molly replay corpus --exec --timeout-each 60s --junit replay.xml
+      fi
   artifacts:
     when: always
     reports:

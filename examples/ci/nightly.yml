@@ -29,7 +29,10 @@ jobs:
           go build -C .molly -o "$RUNNER_TEMP/bin/" ./cmd/molly
           echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
       - name: Replay
-        run: molly replay corpus --exec --timeout-each 60s --format github --junit replay.xml
+        run: | # a new project has no trace yet
+          if find corpus -name '*.trace' -o -name '*.live' 2>/dev/null | grep . >/dev/null; then
+            molly replay corpus --exec --timeout-each 60s --format github --junit replay.xml
+          fi
       - name: Search
         run: molly fuzz specs/ack.ded --time 20m --until 0 --seed "$GITHUB_RUN_ID" --save found --junit fuzz.xml --format sarif > fuzz.sarif
       - name: Minimize
