@@ -33,5 +33,5 @@ jobs:
             go.sum
             cluster/go.sum
             .ci/tools.sum
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run tools ${{ matrix.steps }}

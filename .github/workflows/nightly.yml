@@ -45,7 +45,7 @@ jobs:
             go.sum
             cluster/go.sum
             .ci/tools.sum
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: .ci/tools
       - run: |
           read -ra jobs <<<"$GROUP"

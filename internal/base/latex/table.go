@@ -25,7 +25,9 @@ const (
 var cellEscapes = strings.NewReplacer(
 	`\`, `\textbackslash{}`, "{", `\{`, "}", `\}`, "#", `\#`, "$", `\$`, "%", `\%`, "&", `\&`, "_", `\_`,
 	"^", `\textasciicircum{}`, "~", `\textasciitilde{}`, "<", `\textless{}`, ">", `\textgreater{}`,
-	"|", `\textbar{}`, `"`, `{\ttfamily\char34}`, "[", "{[}", "*", "{*}", "--", "-{}-{}",
+	"|", `\textbar{}`, `"`, `{\ttfamily\char34}`, "[", "{[}", "*", "{*}",
+	// These would form ligatures. A backquote does so after !, ? and itself.
+	"--", "-{}-{}", "`", "{`}", "''", "'{}'{}", ",,", ",{},{}",
 )
 
 // escape quotes a text so that TeX typesets it literally.

@@ -25,3 +25,11 @@ func TestTableFitsAColumn(t *testing.T) {
 		}
 	}
 }
+
+func TestCellsFormNoLigatures(t *testing.T) {
+	for _, ligature := range []string{"!`", "?`", "``", "''", ",,", "--", "<<", ">>"} {
+		if got := escape(strings.Repeat(ligature, 2) + ligature[1:]); strings.Contains(got, ligature) {
+			t.Errorf("%s remains in %s", ligature, got)
+		}
+	}
+}

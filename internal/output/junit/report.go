@@ -100,8 +100,15 @@ func (s *Seconds) UnmarshalText(text []byte) error {
 	return err
 }
 
-// Write writes a report as an XML file.
+// Write writes a report as an XML file. An empty report, such as that of a shard without tests, gets
+// a skipped case, because Jenkins rejects a report without cases.
 func Write(w io.Writer, report Suites) error {
+	if report.Tests == 0 {
+		suite := Suite{Name: report.Name}
+		suite.Add(Case{Name: "no tests", Class: report.Name, Skipped: &Skipped{Message: "no test was selected"}})
+		report.Suites = nil
+		report.Add(suite)
+	}
 	if _, err := io.WriteString(w, xml.Header); err != nil {
 		return err
 	}
