@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -12,6 +13,7 @@ import (
 	"testing/synctest"
 
 	"molly"
+	"molly/internal/base/memlimit"
 	"molly/internal/dev/sarifschema"
 	"molly/internal/dev/tier"
 	"molly/internal/front/cli"
@@ -28,8 +30,8 @@ func TestAbandonedFolder(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if there, _ := os.ReadDir(dir); len(there) != 1 {
-		t.Fatalf("a page that is begun has %d folders", len(there))
+	if there, _ := os.ReadDir(dir); len(there) != 2 {
+		t.Fatalf("a page that is begun has %d entries, want a directory and its lock", len(there))
 	}
 	var stdout, stderr bytes.Buffer
 	tool := newTool(process.New("molly", nil, &stdout, &stderr))
@@ -111,5 +113,25 @@ func TestVerdictPrecedesCause(t *testing.T) {
 	rest := strings.Join(out[1:], "")
 	if !strings.HasPrefix(out[0], "counterexample: ") || !strings.HasPrefix(rest, "\nFaults") || !strings.Contains(rest, "Cause") {
 		t.Errorf("want the verdict, and then the rest; got %q", out)
+	}
+}
+
+// The notice of an abandoned command keeps its advice apart, and names the stale outputs.
+func TestAbandonedNotice(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if code := run(words("verify delivery/simple --trace run.trace"), nil, io.Discard, io.Discard); code != exitCounterexample {
+		t.Fatalf("the code is %d", code)
+	}
+	var stderr bytes.Buffer
+	tool := newTool(process.New("molly", nil, io.Discard, &stderr))
+	c := tool.verifyCommand()
+	if err := errors.Join(c.ParseFlags(words("--trace run.trace")), tool.PrepareOutputs(c)); err != nil {
+		t.Fatal(err)
+	}
+	tool.Abandon(&memlimit.Exceeded{Limit: 1 << 20})
+	const want = ", and the work in progress did not stop\nRaise the limit with --max-memory\n" +
+		"molly: warning: --trace run.trace was not updated and is from an earlier run\n"
+	if !strings.HasSuffix(stderr.String(), want) {
+		t.Errorf("the notice is %q, want the end %q", stderr.String(), want)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/output/text"
 	"molly/internal/proof/trusted/certify"
-	"molly/sweep"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -36,8 +35,6 @@ func classify(err error) *cli.Outcome {
 	switch {
 	case isError[*verify.InternalError](err):
 		return cli.Exit(exitInternal, err.Error()+"\n"+howToReport)
-	case isError[*sweep.WriteError](err):
-		return cli.Exit(exitInternal, err.Error())
 	case isError[*eval.LimitError](err):
 		return cli.Exit(exitInconclusive, "the program grew too large: "+err.Error()+"\nRaise the limit with --max-facts")
 	case isError[*certify.SizeError](err), isError[*prove.UnsupportedError](err):

@@ -21,6 +21,7 @@ import (
 	"molly/eval"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/sweep"
 	"molly/verify"
 )
 
@@ -231,7 +232,7 @@ func TestListStreams(t *testing.T) {
 		}
 	}
 	var stderr bytes.Buffer
-	if code := run([]string{"verify", "delivery/classic", "--all"}, nil, full{}, &stderr); code != exitInternal {
+	if code := run([]string{"verify", "delivery/classic", "--all"}, nil, full{}, &stderr); code != exitUsage {
 		t.Errorf("a full disk: code %d: %s", code, stderr.String())
 	}
 }
@@ -250,7 +251,7 @@ func (w *writes) Write(p []byte) (int, error) {
 func TestFullDisk(t *testing.T) {
 	var stderr bytes.Buffer
 	code := run([]string{"verify", "delivery/ack"}, nil, full{}, &stderr)
-	if code != exitInternal || !strings.Contains(stderr.String(), "cannot write the result: no space") {
+	if code != exitUsage || !strings.Contains(stderr.String(), "cannot write the result: no space") {
 		t.Errorf("code %d: %s", code, stderr.String())
 	}
 }
@@ -269,6 +270,7 @@ func TestClassify(t *testing.T) {
 		{ended(exitCounterexample), exitCounterexample},
 		{usageError("no"), exitUsage},
 		{io.ErrUnexpectedEOF, exitUsage},
+		{&sweep.WriteError{Err: syscall.ENOSPC}, exitUsage},
 		{fmt.Errorf("further up: %w", &verify.InternalError{Text: "contradiction"}), exitInternal},
 		{&eval.LimitError{What: "facts", Rule: -1}, exitInconclusive},
 		{context.DeadlineExceeded, exitInconclusive},
@@ -280,7 +282,7 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-// The debugger exits cleanly on an interrupt, and also exits when its terminal closes. Its child
+// The debugger exits cleanly on an interrupt, and when its terminal closes. Its child
 // processes exit with it.
 func TestDebuggerEnds(t *testing.T) {
 	tier.Slow(t, "starts many processes")
@@ -290,8 +292,8 @@ func TestDebuggerEnds(t *testing.T) {
 	}
 	for _, c := range []struct {
 		signal syscall.Signal
-		code   int // -1: ended by the signal
-	}{{syscall.SIGINT, exitOK}, {syscall.SIGHUP, -1}} {
+		code   int
+	}{{syscall.SIGINT, exitOK}, {syscall.SIGHUP, exitOK}} {
 		if signal.Ignored(c.signal) { // as under nohup; the debugger inherits that
 			continue
 		}

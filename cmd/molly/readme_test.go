@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"molly/internal/dev/tier"
+	"molly/internal/front/cli"
 	"molly/verify"
 )
 
@@ -279,7 +280,7 @@ func rows(t *testing.T, page, header string) [][]string {
 
 // The command-line reference lists every exit code.
 func TestDocumentedExitCodes(t *testing.T) {
-	want := []int{exitOK, exitCounterexample, exitUsage, exitInconclusive, exitInternal, exitInterrupted}
+	want := []int{exitOK, exitCounterexample, exitUsage, exitInconclusive, exitInternal, exitInterrupted, cli.ClosedPipe}
 	var got []string
 	for _, row := range rows(t, readPage(t, "docs/cli.md"), "| Code | Meaning |") {
 		got = append(got, row[0])

@@ -14,10 +14,11 @@ import (
 const (
 	OK           = 0   // the property holds, or the command succeeded
 	Violation    = 1   // a counterexample, a failed expectation or a replay mismatch
-	Usage        = 2   // invalid command line or input
+	Usage        = 2   // invalid command line or input, or unwritable output
 	Inconclusive = 3   // no verdict, for example because a resource limit was exceeded
-	Internal     = 70  // a bug in the tool, or unwritable output
+	Internal     = 70  // a bug in the tool
 	Interrupted  = 130 // Ctrl-C
+	ClosedPipe   = 141 // the reader of standard output has exited; a shell reports SIGPIPE so
 )
 
 // Outcome is an error that carries an exit code.

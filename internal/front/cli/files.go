@@ -108,7 +108,7 @@ func (t *Tool) PrepareOutputs(c *cobra.Command) error {
 		}
 		outputs[i].earlier = earlierOutput(o)
 	}
-	t.outputs, t.outputsPrepared = outputs, true
+	t.outputs.Store(&outputs)
 	return nil
 }
 
@@ -165,10 +165,19 @@ func (t *Tool) guardOutputs(c *cobra.Command) {
 	}
 }
 
+// staleOutputs returns the outputs that are still those of an earlier run.
+func (t *Tool) staleOutputs() []outputFile {
+	outputs := t.outputs.Load()
+	if outputs == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(*outputs), func(o outputFile) bool { return !atomicfile.Unchanged(o.path, o.earlier) })
+}
+
 // ReportStaleOutputs keeps the outputs that a command did not write from looking current.
 func (t *Tool) ReportStaleOutputs(c *cobra.Command, args []string, end *Outcome) {
-	stale := slices.DeleteFunc(t.outputs, func(o outputFile) bool { return !atomicfile.Unchanged(o.path, o.earlier) })
-	if !t.outputsPrepared && end.Code != OK {
+	stale := t.staleOutputs()
+	if t.outputs.Load() == nil && end.Code != OK {
 		stale = junitArguments(c, args)
 	}
 	for _, o := range stale {

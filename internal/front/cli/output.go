@@ -81,6 +81,9 @@ func (t *Tool) RegisterFormats(c *cobra.Command, json *bool, formats ...Format) 
 			t.Output.Format = JSON
 		}
 		*json = t.Output.Format == JSON
+		if t.Output.Format == GitHub {
+			t.EscapeWith(github.EscapeLog)
+		}
 		return nil
 	}
 }

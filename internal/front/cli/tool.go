@@ -7,9 +7,11 @@ import (
 	"os"
 	"runtime/debug"
 	"strings"
+	"sync/atomic"
 
 	"github.com/spf13/cobra"
 
+	"molly/internal/base/atomicfile"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
@@ -23,8 +25,9 @@ type Tool struct {
 	About     sariflog.Tool // describes the program in SARIF logs
 	PanicHint string        // printed with the stack of a panic
 
-	outputs         []outputFile // the files that the flags name
-	outputsPrepared bool
+	// outputs has the files that the flags name, or nil before they are prepared. Abandon reads it
+	// while the command runs.
+	outputs atomic.Pointer[[]outputFile]
 }
 
 // Colour reports whether standard output may use colours.
@@ -49,13 +52,16 @@ func (t *Tool) Execute(root *cobra.Command, args []string, classify func(error) 
 	root.SetErr(t.Stderr)
 	command, err := root.ExecuteContextC(t.Context())
 	end := t.finish(classify(err))
-	if err := t.Flush(); err != nil {
-		end = Exit(Internal, "cannot write the result: "+err.Error())
+	misused := end.Code == Usage
+	if err := t.Flush(); process.IsClosedPipe(err) {
+		end, misused = Exit(ClosedPipe, ""), false
+	} else if err != nil {
+		end, misused = Exit(Usage, "cannot write the result: "+err.Error()), false
 	}
 	if end.Text != "" {
 		t.Complain(end.Text)
 	}
-	if end.Code == Usage {
+	if misused {
 		t.hintAtDetachedValue(command, args)
 	}
 	t.ReportStaleOutputs(command, args, end)
@@ -75,9 +81,15 @@ func (t *Tool) hintAtDetachedValue(c *cobra.Command, args []string) {
 // Abandon ends the process while the command is still running.
 func (t *Tool) Abandon(cause error) (code int) {
 	ending := Classify(cause)
-	if code, settled := t.Backstop.Abandon(t.Stdout); settled {
+	if code, settled := t.Backstop.Abandon(t.Escaped(t.Stdout)); settled {
 		ending.Code = code
 	}
-	t.Complain(ending.Text + ", and the work in progress did not stop")
+	problem, advice, _ := strings.Cut(ending.Text, "\n")
+	t.Complain(problem + ", and the work in progress did not stop\n" + advice)
+	for _, o := range t.staleOutputs() {
+		if o.kind != atomicfile.JUnit { // it was retracted when the command began
+			t.WarnStale(o.String())
+		}
+	}
 	return ending.Code
 }

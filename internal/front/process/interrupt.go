@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"syscall"
 	"time"
 )
 
@@ -13,12 +12,13 @@ import (
 // wrapper such as timeout(1) may both forward it.
 const Echo = 100 * time.Millisecond
 
-// Interruptible returns a context that the first interrupt cancels. A second interrupt kills the
-// process.
+// Interruptible returns a context that the first interrupt or hang-up cancels. A second one kills
+// the process. A closed pipe no longer does; see [Process.Flush].
 func Interruptible(parent context.Context) (context.Context, func()) {
 	ctx, cancel := context.WithCancel(parent)
 	signals := make(chan os.Signal, 1)
-	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	signal.Notify(signals, interrupts()...)
+	surviveClosedPipes()
 	go func() {
 		defer signal.Stop(signals)
 		select {

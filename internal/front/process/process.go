@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -24,9 +23,9 @@ type Process struct {
 	// Backstop holds the settled result and the incomplete output.
 	Backstop *Backstop
 
-	ctx        context.Context
-	unwritable error // the first write error of Stdout
-	atEnd      []func()
+	ctx     context.Context
+	streams *streams
+	atEnd   []func()
 }
 
 // New returns a process that has not started. If standard input is a file, reads from it return
@@ -34,6 +33,7 @@ type Process struct {
 func New(name string, stdin io.Reader, stdout, stderr io.Writer) *Process {
 	return &Process{
 		Name: name, Stdin: stdin, Stdout: stdout, Stderr: stderr, Backstop: NewBackstop(), ctx: context.Background(),
+		streams: &streams{interrupt: func() {}},
 	}
 }
 
@@ -50,6 +50,7 @@ func (p *Process) Run(command func(context.Context) (code int), abandoned func(c
 
 // Supervise is Run for callers that handle signals themselves and cancel ctx.
 func (p *Process) Supervise(ctx context.Context, command func(context.Context) int, abandoned func(error) int) int {
+	ctx, p.streams.interrupt = context.WithCancel(ctx)
 	p.ctx = ctx
 	if f, ok := p.Stdin.(*os.File); ok {
 		p.Stdin = PatientReader{Context: ctx, Reader: f}
@@ -83,9 +84,11 @@ func growStack(i int) byte {
 }
 
 // Within returns a process for a part of the command, such as one round of --watch. It has its own
-// context and output buffer, and shares the backstop.
+// context and output buffer, and shares the backstop and the streams.
 func (p *Process) Within(ctx context.Context) *Process {
-	return &Process{Name: p.Name, Stdin: p.Stdin, Stdout: p.Stdout, Stderr: p.Stderr, Backstop: p.Backstop, ctx: ctx}
+	return &Process{
+		Name: p.Name, Stdin: p.Stdin, Stdout: p.Stdout, Stderr: p.Stderr, Backstop: p.Backstop, ctx: ctx, streams: p.streams,
+	}
 }
 
 // Bound applies the command's --timeout and --max-memory to the process. The error is a *FlagError.
@@ -100,27 +103,11 @@ func (p *Process) Bound(c *cobra.Command) error {
 	return err
 }
 
-// Flush writes the buffered output now.
-func (p *Process) Flush() error {
-	return p.Backstop.Write(func() error {
-		if p.unwritable == nil {
-			_, p.unwritable = p.Stdout.Write(p.Out.Bytes())
-		}
-		p.Out.Reset()
-		return p.unwritable
-	})
-}
-
 // Settle moves the buffered output to the backstop, as a result with an exit code. The command must
 // print that result again if it finishes.
 func (p *Process) Settle(code int) {
 	p.Backstop.Settle(bytes.Clone(p.Out.Bytes()), code)
 	p.Out.Reset()
-}
-
-// Complain writes a message to standard error.
-func (p *Process) Complain(text string) {
-	fmt.Fprintf(p.Stderr, "%s: %s\n", p.Name, strings.TrimRight(text, "\n"))
 }
 
 // Printf appends to the buffered output.
