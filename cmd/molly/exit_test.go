@@ -271,6 +271,7 @@ func TestClassify(t *testing.T) {
 		{usageError("no"), exitUsage},
 		{io.ErrUnexpectedEOF, exitUsage},
 		{&sweep.WriteError{Err: syscall.ENOSPC}, exitUsage},
+		{&os.PathError{Op: "write", Path: "|1", Err: syscall.EPIPE}, exitUsage},
 		{fmt.Errorf("further up: %w", &verify.InternalError{Text: "contradiction"}), exitInternal},
 		{&eval.LimitError{What: "facts", Rule: -1}, exitInconclusive},
 		{context.DeadlineExceeded, exitInconclusive},

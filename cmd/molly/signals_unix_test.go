@@ -124,4 +124,9 @@ func TestClosedPipe(t *testing.T) {
 	if code := cmd.ProcessState.ExitCode(); code != cli.ClosedPipe || !strings.HasSuffix(stderr.String(), want) {
 		t.Errorf("the code is %d, with %q", code, stderr.String())
 	}
+	server := exec.Command("molly", "mcp")
+	server.Stdin, server.Stdout = strings.NewReader(`{"jsonrpc":"2.0","id":1,"method":"ping"}`+"\n"), stdout
+	if err := server.Run(); server.ProcessState.ExitCode() != cli.ClosedPipe {
+		t.Errorf("molly mcp ends with %v", err)
+	}
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"strings"
 
 	"molly/internal/base/shell"
@@ -54,6 +56,8 @@ func Classify(err error) *Outcome {
 		return o
 	case errors.As(err, &invalid):
 		return Exit(Usage, fmt.Sprintf("--%s %s: %v", invalid.Flag, shell.Quote(invalid.Value), invalid.Err))
+	case isClosedStdout(err):
+		return Exit(ClosedPipe, "")
 	case process.IsMemory(err):
 		return Exit(Inconclusive, err.Error()+"\nRaise the limit with --max-memory")
 	case errors.Is(err, context.Canceled):
@@ -62,6 +66,13 @@ func Classify(err error) *Outcome {
 		return Exit(Inconclusive, "timed out")
 	}
 	return Exit(Usage, err.Error())
+}
+
+// isClosedStdout reports whether an unbuffered write, such as a server's response, has found standard
+// output closed. The closed pipe of a node is an ordinary error.
+func isClosedStdout(err error) bool {
+	failed, ok := errors.AsType[*fs.PathError](err)
+	return ok && failed.Path == os.Stdout.Name() && process.IsClosedPipe(failed)
 }
 
 // Partial is the outcome of a batch that a resource limit or an interrupt stopped early.

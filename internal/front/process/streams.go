@@ -16,7 +16,7 @@ type streams struct {
 	escape     atomic.Pointer[func([]byte) []byte]
 }
 
-// IsClosedPipe reports whether an error of [Process.Flush] means that the reader has exited.
+// IsClosedPipe reports whether the error of a write means that the reader has exited.
 func IsClosedPipe(err error) bool { return errors.Is(err, syscall.EPIPE) }
 
 // Flush writes the buffered output now. A closed pipe interrupts the command.
