@@ -179,6 +179,9 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program, rerun
 	result.Node, result.Time, result.DelayedUntil = d.Node, d.Time, d.DelayedUntil
 	buggy, repaired := wording.Prose{Story: told}, wording.Prose{Story: d.Fixed}
 	result.On, result.Bug, result.Fix = buggy.Events(d.Triggers), buggy.Actions(d.Taken()), repaired.Actions(d.Instead())
+	if d.Keeps {
+		result.Bug, result.Fix = buggy.Stated("forgets ", d.Bug), buggy.Stated("keeps ", d.Bug)
+	}
 	return result, fixed, context.Cause(ctx)
 }
 

@@ -34,6 +34,8 @@ type Program struct {
 	Include  []string // additional search directories for includes
 	Define   []string // overridden constants and roles, as in Sources.Define
 	Warnings dedalus.Diagnostics
+
+	written *Program // the spec as written, if Define removes a guard
 }
 
 // Sources configures how programs are loaded. The zero Sources reads from disk and falls back to
@@ -45,7 +47,8 @@ type Sources struct {
 	Stdin io.Reader
 	// Define overrides the program's constants (const K = 3;). Each entry is NAME=VALUE, such as
 	// K=5 or Leader=b. An entry such as "role writer=w1,w2" overrides the nodes of a role, and one such as
-	// "accept-doubt unread,no-match" accepts doubts.
+	// "accept-doubt unread,no-match" accepts doubts. For [Sources.Load], one such as "without 42:notin fenced"
+	// removes a guard.
 	Define []string
 	// Overlay replaces the contents of files, such as with an editor's unsaved buffers. The keys
 	// are absolute paths with symbolic links resolved.
@@ -101,6 +104,9 @@ func (s Sources) Parse(ctx context.Context, name, text string) (*Program, error)
 // Load reads and checks a program of one or more files. The error is a *LoadError or the
 // context's.
 func (s Sources) Load(ctx context.Context, files ...string) (*Program, error) {
+	if i := slices.IndexFunc(s.Define, removesGuard); i >= 0 {
+		return s.loadWithout(ctx, i, files)
+	}
 	l, err := s.loader(ctx)
 	if err != nil {
 		return nil, err
@@ -157,6 +163,9 @@ func (s Sources) loader(ctx context.Context) (dedalus.Loader, error) {
 			l.Accepted = append(l.Accepted, codes...)
 			continue
 		}
+		if removesGuard(text) {
+			return l, &DefinitionError{text, "a guard can be removed only from one spec that is loaded from files"}
+		}
 		name, value, ok := strings.Cut(text, "=")
 		if !ok || name == "" {
 			return l, &DefinitionError{text, "write NAME=VALUE, such as K=5"}
@@ -208,14 +217,14 @@ func (p *Program) with(changed *dedalus.Program, err error) (*Program, error) {
 	return &q, nil
 }
 
-// Name returns the program's file names, for use in messages.
-func (p *Program) Name() string { return strings.Join(p.Files, " ") }
+// Name returns the program's file names and any removed guard, for use in messages.
+func (p *Program) Name() string { return p.Datalog().Named(strings.Join(p.Files, " ")) }
 
 func loaded(p *dedalus.Program, found dedalus.Diagnostics, files []string, s Sources) (*Program, error) {
 	if p == nil {
 		return nil, &LoadError{found}
 	}
-	return &Program{p, files, s.Include, s.Define, found}, nil
+	return &Program{Program: p, Files: files, Include: s.Include, Define: s.Define, Warnings: found}, nil
 }
 
 // LoadError reports an invalid program.

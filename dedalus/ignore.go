@@ -193,7 +193,7 @@ func withoutIgnored(ignores []Ignore, found Diagnostics) Diagnostics {
 
 // Unignored returns the diagnostics that no comment of the program suppresses. Accepted doubts become harmless.
 func (p *Program) Unignored(found Diagnostics) Diagnostics {
-	list := slices.Clone(withoutIgnored(p.ignores, found))
+	list := slices.Clone(withoutIgnored(p.ignores, p.withoutCaused(found)))
 	for i, d := range list {
 		list[i].Harmless = d.Harmless || p.Accepts(d.Code)
 	}

@@ -29,6 +29,7 @@ type Program struct {
 	times         []unit.Timed
 	ignores       []Ignore
 	warnings      Diagnostics // from the checks, including ignored ones
+	removal       *removal    // nil for a spec as written
 
 	overwrites []unit.Overwrite
 	offNodes   map[string]bool  // the relations that hold history at a location that is not a node

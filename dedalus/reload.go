@@ -10,7 +10,7 @@ import (
 
 // Reload checks the program again with other contents for its sources, in the order of
 // [Program.Sources]. It reads no files and ignores new include clauses. Overridden constants and
-// roles, accepted doubts and selected properties are kept. The program is nil if there is an error.
+// roles, accepted doubts, a removed guard and selected properties are kept. The program is nil if there is an error.
 func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, Diagnostics) {
 	return p.reload(ctx, files, p.meaning.Legacy)
 }
@@ -46,7 +46,11 @@ func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit
 	if q == nil {
 		return nil, found
 	}
-	q.given = p.given
+	q.given, q.removal = p.given, p.removal
+	if p.removal != nil {
+		q.loaded.Without = &p.removal.guard
+		found = q.withoutCaused(found)
+	}
 	q, err := q.Select(p.selected...)
 	if err != nil {
 		return nil, append(found, Diagnostic{Severity: Error, Code: "invariant", Message: err.Error()})

@@ -20,13 +20,16 @@ import (
 // RolePrefix begins the override of a role in a list of definitions, as in "role writer=w1,w2".
 const RolePrefix = "role "
 
-// DefinitionFlag returns the flag and its value for a definition of a constant, a role or accepted doubts.
+// DefinitionFlag returns the flag and its value for a definition of a constant, a role, accepted doubts or a removed guard.
 func DefinitionFlag(definition string) (flag, value string) {
 	if value, isRole := strings.CutPrefix(definition, RolePrefix); isRole {
 		return "--role", value
 	}
 	if value, accepts := strings.CutPrefix(definition, AcceptPrefix); accepts {
 		return "--" + AcceptKey, value
+	}
+	if value, removes := strings.CutPrefix(definition, WithoutPrefix); removes {
+		return "--" + WithoutKey, value
 	}
 	return "-D", definition
 }

@@ -58,13 +58,13 @@ func coverageTool(ctx context.Context, tell *progress, in searchInput) (answer, 
 		return answer{}, err
 	}
 	start := time.Now()
-	r, err := q.Coverage(ctx, coverage.Options{Progress: tell.phase})
+	r, err := q.Coverage(ctx, coverage.Options{Effort: in.Effort, Progress: tell.phase})
 	if r == nil || (err != nil && ctx.Err() == nil) {
 		return answer{}, withDiagnostics(q, warnings, err)
 	}
 	out := wire.NewSpecCoverage(r)
 	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))
 	var b strings.Builder
-	err = text.Coverage(&b, text.Style{}, q.Subject(), r, true)
+	err = text.Coverage(&b, text.Style{}, q.Subject(), r, text.CoverageDetail{Brief: true})
 	return answer{text: rendered(warnings) + b.String(), document: out}, err
 }

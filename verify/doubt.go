@@ -106,6 +106,9 @@ func (d *Doubt) Describe() string {
 
 // Diagnostic converts a warning about a program.
 func (w Warning) Diagnostic(p *dedalus.Program) dedalus.Diagnostic {
+	if p.Datalog().Without != nil && w.Code != CodeLateMessage && w.Code != "unfinished" {
+		w.Hint, w.Fixes = "this may be an effect of --"+dedalus.WithoutKey, nil // the spec as written may need no edit
+	}
 	return dedalus.Diagnostic{
 		Severity: dedalus.Warning, Code: w.Code, Message: w.Text, Pos: w.Pos, Line: p.Line(w.Pos), Width: max(w.Width, 1),
 		Notes: w.Notes, Fixes: w.Fixes, Hint: w.Hint, Harmless: w.Harmless,

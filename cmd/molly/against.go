@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"os"
 	"slices"
 	"strings"
@@ -14,6 +15,7 @@ import (
 	"molly/internal/base/lazy"
 	"molly/internal/base/setting"
 	"molly/verify"
+	"molly/viz/view"
 )
 
 // againstFlag names a fixed spec on which a counterexample is replayed.
@@ -21,6 +23,8 @@ type againstFlag struct {
 	file    string         // "" for the spec itself
 	define  []string       // the constants of the fix, as NAME=VALUE
 	program *molly.Program // nil without the flag
+	// asWritten means that --without implies the flag.
+	asWritten bool
 }
 
 var constantDefinition = lazy.Regexp(`^[A-Za-z_][\w.?]*=`)
@@ -37,11 +41,15 @@ func (f *againstFlag) register(c *cobra.Command) {
 	})
 }
 
-func (f *againstFlag) given() bool { return f.file != "" || f.define != nil }
+func (f *againstFlag) given() bool { return f.file != "" || f.define != nil || f.asWritten }
 
 // load reads the fix of a spec with the same -I, -D and --invariant as the spec itself.
 func (f *againstFlag) load(t *tool, s sources, spec *molly.Program) (err error) {
 	if !f.given() || f.program != nil {
+		return nil
+	}
+	if f.asWritten {
+		f.program = spec.AsWritten()
 		return nil
 	}
 	files := spec.Files
@@ -92,7 +100,7 @@ func declares(p *molly.Program, constant string) bool {
 // noteUnused reports that a search left nothing to replay, because the user could take its pass for
 // a verdict on the fix. A script may pass the flag in any case, so this is not a warning.
 func (f *againstFlag) noteUnused(e *session, v *verify.Verdict) {
-	if f.program == nil || len(v.Findings) > 0 {
+	if f.program == nil || f.asWritten || len(v.Findings) > 0 {
 		return
 	}
 	note := dedalus.Warned("unused-flag", "--against: there is no counterexample to replay, so the fix was not checked")
@@ -107,10 +115,14 @@ func (f *againstFlag) noteProblem(ctx context.Context, e *session, sc failure.Sc
 		return nil
 	}
 	result, err := e.Against(ctx, sc, f.program)
-	if err != nil {
+	if f.asWritten && errors.Is(err, view.ErrNothingViolated) { // the user has given a run that is no attack
+		return nil
+	} else if err != nil {
 		return err
 	}
-	if problem := result.Problem(); problem != "" {
+	if problem := result.Problem(); problem != "" && f.asWritten {
+		e.note("unused-flag", "--without: no step is marked: %s", problem)
+	} else if problem != "" {
 		e.note("unused-flag", "--against: %s", problem)
 	}
 	return nil

@@ -67,6 +67,7 @@ func (t *tool) checkCertificateCommand() *cobra.Command {
 		},
 	}
 	k.sources.register(c)
+	k.sources.registerWithout(c)
 	k.sources.registerJSON(c)
 	k.spec.Register(c)
 	chooseOutcomes(c, &k.outcomes)

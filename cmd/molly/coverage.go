@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly/internal/decide"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
@@ -20,7 +21,9 @@ import (
 type coverageFlags struct {
 	searchFlags
 	extraRounds   int
+	effort        int
 	brief, strict bool
+	verbose       bool
 	page          pageFlag
 }
 
@@ -33,6 +36,8 @@ func (t *tool) coverageCommand() *cobra.Command {
 	flags.IntVar(&f.extraRounds, "extra-rounds", coverage.DefaultExtraRounds,
 		"verify surviving mutants again with `N` more rounds (0: do not)")
 	flags.BoolVar(&f.brief, "brief", false, "omit the annotated source")
+	flags.BoolVar(&f.verbose, "verbose", false, "list every guard that has an attack and, for a large spec, the undecided ones")
+	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "attack the guards of a large spec with twice the effort `N` of molly verify")
 	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 if a mutant fails only at larger bounds")
 	f.page.register(c, "the result")
 	return c
@@ -52,7 +57,7 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 		return err
 	}
 	start, p := time.Now(), terminal.NewProgress(t.Stderr, 0)
-	r, limit := e.Coverage(c.Context(), coverage.Options{ExtraRounds: cmp.Or(f.extraRounds, -1), Progress: phases(p)})
+	r, limit := e.Coverage(c.Context(), coverage.Options{ExtraRounds: cmp.Or(f.extraRounds, -1), Effort: f.effort, Progress: phases(p)})
 	p.End()
 	if r == nil || (limit != nil && classify(limit).Code == exitInternal) {
 		return e.failed(limit)
@@ -64,7 +69,7 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 		err = wire.Encode(&t.Out, out)
 	} else {
 		e.Show(e.warnings)
-		err = text.Coverage(&t.Out, t.style, e.Subject(), r, f.brief)
+		err = text.Coverage(&t.Out, t.style, e.Subject(), r, text.CoverageDetail{Brief: f.brief, Verbose: f.verbose})
 	}
 	shown, cancel := process.Late(c.Context())
 	defer cancel()

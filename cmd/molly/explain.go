@@ -35,6 +35,7 @@ func (t *tool) explainCommand() *cobra.Command {
 	c := specCommand("explain FILE… ['TUPLE@TIME' …]",
 		"Explain why a tuple does or does not hold in a run", &f, t.explain)
 	f.register(c)
+	f.sources.registerWithout(c)
 	f.sources.registerJSON(c)
 	c.Flags().IntVar(&f.depth, "depth", 0, "limit the explanation to `N` levels (default 100)")
 	c.Flags().BoolVar(&f.full, "full", false, "show every derivation and every failed premise")

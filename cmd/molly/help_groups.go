@@ -43,7 +43,7 @@ var flagGroups = []struct{ title, commands, flags string }{
 	{"Continuous integration", "test", "format junit werror save-baseline changed certificates"},
 	{"Failure model", specCommands,
 		"async delay twice fifo no-loss lossy restarts crashable crash-until pauses pausable skew faults"},
-	{"Program", specCommands, "define role include outcomes"},
+	{"Program", specCommands, "define role include outcomes without"},
 	{"Search", "verify report", "strategy solver negation width seed"},
 	{"Output", "verify", "format certificate trace debug each-loss strict werror"},
 	{"Resource limits", specCommands,

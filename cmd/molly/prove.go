@@ -126,6 +126,7 @@ func (t *tool) proveCommand() *cobra.Command {
 	t.RegisterWerror(c)
 	f.unbounded.register(c)
 	f.table.register(c)
+	f.sources.registerWithout(c)
 	f.certificate.register(c)
 	flags := c.Flags()
 	flags.Bool("strict", false, "no effect: a proof passes only if each check for a doubt has finished")

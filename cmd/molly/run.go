@@ -31,6 +31,7 @@ func (t *tool) runCommand() *cobra.Command {
 	var f runFlags
 	c := specCommand("run FILE…", "Run one execution and print its relations and messages", &f, t.run)
 	f.register(c)
+	f.sources.registerWithout(c)
 	f.sources.registerJSON(c)
 	flags := c.Flags()
 	flags.StringVar(&f.clingo, "from-clingo", "",

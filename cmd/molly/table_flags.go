@@ -171,7 +171,8 @@ func definedName(definition string) string {
 // isList reports whether a definition would list several values, if its constant is an integer.
 func isList(definition string) bool {
 	_, value, _ := strings.Cut(definition, "=")
-	return intlist.Is(value) && !strings.HasPrefix(definition, dedalus.RolePrefix)
+	flag, _ := dedalus.DefinitionFlag(definition)
+	return intlist.Is(value) && flag == "-D"
 }
 
 func isInteger(p *molly.Program, name string) bool {

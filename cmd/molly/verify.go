@@ -71,6 +71,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	f.registerReach(c)
 	f.table.register(c)
 	f.against.register(c)
+	f.sources.registerWithout(c)
 	f.certificate.register(c)
 	f.picture.Register(c, "the counterexample")
 	f.picture.RegisterSize(c)
@@ -181,6 +182,9 @@ func (f *verifyFlags) checkCombinations() error {
 		return usageError("--no-minimize cannot be combined with --all or --all-rounds")
 	}
 	if err := cmp.Or(f.certificate.validate(), f.picture.Validate(), f.page.validate()); err != nil {
+		return err
+	}
+	if err := f.against.implyAsWritten(f.sources, !f.options.All); err != nil {
 		return err
 	}
 	if f.against.given() && f.options.All {

@@ -80,6 +80,8 @@ type Program struct {
 	Roles map[string]string
 	// AcceptedDoubts has the codes of the doubts that the user has accepted without a comment, for claims.
 	AcceptedDoubts []string
+	// Without is the guard that the user has removed from the source, or nil.
+	Without *RemovedGuard
 	// ComparedConstants has the named constants in each comparison of the source, as NAME=VALUE,
 	// for reports. The key is [Literal.Pos].
 	ComparedConstants map[Position][]string

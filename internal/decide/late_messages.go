@@ -56,6 +56,8 @@ func (a *Answer) SampleNetwork(ctx context.Context, proof *prove.Result, reliabl
 	}
 	if w := proof.Fragile; w != nil && !slices.ContainsFunc(w.Scenario, isOfNetwork) { // it only exceeds a cap of the proof
 		proof.Fragile = nil
+	} else if w != nil {
+		w.MayDuplicate = !reliable
 	}
 	proof.SampledDelays = proof.Fragile == nil && !proved
 	if whole := a.Whole(); whole != nil {

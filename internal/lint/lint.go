@@ -93,7 +93,7 @@ func expectations(ctx context.Context, p *dedalus.Program) (list []warn.Expected
 		}
 		parsed, problems := expect.Parse(ctx, dedalus.Comments(ctx, s.Name, s.Text), p)
 		wrong = append(wrong, problems...)
-		for _, e := range parsed {
+		for _, e := range slices.DeleteFunc(parsed, expect.Expectation.RemovesGuard) { // a mutant is not the user's spec
 			setting := dedalus.Setting{Spec: e.Spec, Nodes: e.Nodes}
 			list = append(list, warn.Expected{Source: e.Program(p), Setting: setting, Unbounded: e.Unbounded(), Vacuous: e.Verdict == expect.Vacuous})
 		}

@@ -23,18 +23,18 @@ type Options struct {
 	// DefaultExtraRounds; a negative value skips that phase.
 	ExtraRounds int
 	// Large, if set, is the verdict of a spec that is too large to verify each mutant. The analysis
-	// then only invents values, in sampled runs of any length.
+	// then only invents values and attacks the guards, in sampled runs of any length.
 	Large *verify.Verdict
+	// Effort limits the attacks on a large spec. 0 selects the default of verify.
+	Effort int
 	// Progress, if set, is called from one goroutine at a time.
 	Progress func(phase string, done, total int)
 }
 
 type mutant struct {
 	*Mutant
-	edits   []mutate.Edit
-	program *dedalus.Program // nil if the deletion makes the program invalid
-	// observer is set if no message depends on the edited clause.
-	observer bool
+	mutation mutate.Mutation
+	program  *dedalus.Program // nil if the deletion makes the program invalid
 }
 
 type analysis struct {
@@ -54,7 +54,8 @@ func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o O
 	if o.Large != nil {
 		r := &Result{Verdict: o.Large, TooLarge: true}
 		a := &analysis{Options: o, Result: r, ctx: ctx, source: mutate.Parse(p)}
-		return r, a.invent(search)
+		defer a.markImplied()
+		return r, a.analyzeLarge(search)
 	}
 	v, err := mutate.Decide(ctx, p, search)
 	if v == nil {
@@ -72,6 +73,7 @@ func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o O
 	if len(a.Invariants) == 0 && !v.OnlyClaims {
 		a.Invariants = []Invariant{{Name: defaultInvariant}}
 	}
+	defer a.markImplied()
 	prepare := func() error { return a.prepare(search) }
 	larger := func() error { return a.verifyLarger(search) }
 	invent := func() error { return a.invent(search) }
@@ -103,58 +105,24 @@ func (a *analysis) generate() (err error) {
 	if a.roles, err = a.source.Roles(a.ctx, a.original); err != nil {
 		return err
 	}
-	excerpt := func(at mutate.Span) Excerpt { return excerptOf(a.source, at) }
-	add := func(part Part, clause, deleted mutate.Span, sends bool, edits ...mutate.Edit) {
-		m := &Mutant{Part: part, Deleted: excerpt(deleted), Clause: excerpt(clause), Spec: a.Verdict.Spec}
-		m.Status, m.Reason = Undecided, "not verified"
-		a.mutants = append(a.mutants, &mutant{Mutant: m, edits: edits, observer: !sends})
+	return a.load(a.source.Mutations(a.roles))
+}
+
+// load sets the mutants to those mutations that leave a valid program.
+func (a *analysis) load(mutations []mutate.Mutation) error {
+	for _, x := range mutations {
+		m := &Mutant{
+			Part: Part(x.Kind), Deleted: excerptOf(a.source, x.Part), Clause: excerptOf(a.source, x.Clause),
+			Status: Undecided, Reason: "not verified", Spec: a.Verdict.Spec,
+		}
+		if x.Guard != "" {
+			m.Guard, m.Selector = x.Guard, a.source.Selector(x)
+			m.isClear = x.Rule == nil || a.source.Reads(x.Part) == ""
+		}
+		a.mutants = append(a.mutants, &mutant{Mutant: m, mutation: x})
 	}
-	sends := func(r *mutate.Rule) bool { return a.roles.Sending[r.Head.Name] }
-	for _, r := range a.source.Rules {
-		switch {
-		case a.roles.Frozen[r.Head.Name]:
-		case len(r.Shared) == 1:
-			add(Rule, r.Span, r.Span, sends(r), a.source.Disable(r)...)
-		default:
-			add(Head, r.Span, r.Effect, sends(r), a.source.Disable(r)...)
-		}
-		if r != r.Shared[len(r.Shared)-1] || !a.roles.EditableBody(r) {
-			continue
-		}
-		anySends := slices.ContainsFunc(r.Shared, sends)
-		for _, premises := range r.Conjunctions() {
-			for i := 0; i < len(premises) && len(premises) > 1; i++ {
-				add(Premise, r.Span, premises[i], anySends, mutate.DeleteItem(premises, i))
-			}
-		}
-		for _, b := range r.Branches {
-			if len(b.Siblings) > 1 { // as for a rule, deleting it could turn other rules into observer rules
-				add(Branch, r.Span, b.Span, anySends, b.Append("0 > 1"))
-			}
-		}
-	}
-	for _, d := range a.source.Declarations {
-		for i, name := range d.Names {
-			if a.roles.Frozen[name] {
-				continue
-			}
-			add(Declaration, d.Span, d.Items[i], a.roles.Sending[name], d.Delete(i))
-			if edits, ok := a.source.Volatile(d, i); ok {
-				add(Stable, d.Span, d.Items[i], a.roles.Sending[name], edits...)
-			}
-			if edits, ok := a.source.Unsynced(d, i); ok {
-				add(Sync, d.Span, d.Items[i], a.roles.Sending[name], edits...)
-			}
-		}
-	}
-	for _, part := range a.source.Parts {
-		add(Declaration, part, part, true, mutate.Edit{Span: part})
-	}
-	slices.SortStableFunc(a.mutants, func(m, n *mutant) int {
-		return cmp.Or(cmp.Compare(m.edits[0].File, n.edits[0].File), cmp.Compare(m.Clause.Offset, n.Clause.Offset))
-	})
-	err = a.each("loading mutants", a.mutants, func(m *mutant) error {
-		m.program, _ = a.source.Apply(a.ctx, m.edits...)
+	err := a.each("loading mutants", a.mutants, func(m *mutant) error {
+		m.program, _ = a.source.Apply(a.ctx, m.mutation.Edits...)
 		return nil
 	})
 	a.mutants = a.filter(func(m *mutant) bool { return m.program != nil })
@@ -169,7 +137,7 @@ func (a *analysis) verify() error {
 		v, err := mutate.Check(a.ctx, m.program, a.search, mutate.Properties)
 		switch {
 		case v != nil && v.Kind == verify.Counterexample:
-			m.Status, m.Names = Violates, violated(m.program.Datalog(), v)
+			m.violates(m.program.Datalog(), v)
 		case err != nil:
 			m.Reason = err.Error()
 			return err
@@ -189,6 +157,18 @@ func (a *analysis) verify() error {
 	})
 }
 
+// markImplied finds the guards whose attack would repeat another one, such as up_to_date(N) and the comparison in its rule.
+func (a *analysis) markImplied() {
+	attacked := a.filter(func(m *mutant) bool { return m.Guard != "" && m.Status == Violates && m.mutation.Rule != nil })
+	for _, m := range attacked {
+		relation := a.source.Reads(m.mutation.Part)
+		derives := func(r *mutate.Rule) bool { return r.Head.Name == relation && r.Timing == "" }
+		m.Implied = !m.isClear && slices.ContainsFunc(attacked, func(n *mutant) bool {
+			return n.isClear && slices.ContainsFunc(n.mutation.Rule.Shared, derives)
+		})
+	}
+}
+
 func sameAs(q verify.PropertyVerdict) func(verify.PropertyVerdict) bool {
 	return func(r verify.PropertyVerdict) bool { return q.Name == r.Name && q.Kind == r.Kind }
 }
@@ -204,7 +184,7 @@ func (a *analysis) findWitnesses() error {
 		// Prefer known violations, then edits that change what nodes send, then premises.
 		rank := func(m *mutant) int {
 			return 8*bit(m.Status != Violates) + 4*bit(!slices.Contains(m.Names, q.Name)) +
-				2*bit(m.observer) + bit(m.Part != Premise)
+				2*bit(!m.mutation.Sends) + bit(m.Part != Premise)
 		}
 		slices.SortStableFunc(candidates, func(m, n *mutant) int { return rank(m) - rank(n) })
 		for done, m := range candidates {

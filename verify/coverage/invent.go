@@ -78,6 +78,7 @@ func (a *analysis) invent(search verify.Options) error {
 		return context.Cause(a.ctx)
 	}
 	in.roles = a.source.RolesInRuns(runs)
+	a.roles = in.roles // a large spec has no other source of them
 	sites := in.sites()
 	arrivals := make([][]arrival, len(sites))
 	progress := func(done int) { a.progress("inventing values", done, len(sites)) }

@@ -12,6 +12,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
+	"molly/internal/decide/mutate"
 	"molly/verify"
 )
 
@@ -20,13 +21,14 @@ type Part string
 
 // The kinds of deleted source text.
 const (
-	Rule        Part = "rule"
-	Head        Part = "head" // of a rule with several
-	Premise     Part = "premise"
-	Declaration Part = "declaration"
-	Stable      Part = "stable" // that word, for one relation that stays persistent
-	Sync        Part = "sync"   // all syncs of a relation that is declared with "synced by"
-	Branch      Part = "branch" // of a disjunction
+	Rule        = Part(mutate.OfRule)
+	Head        = Part(mutate.OfHead) // of a rule with several
+	Premise     = Part(mutate.OfPremise)
+	Quorum      = Part(mutate.OfQuorum) // a premise that compares a count; it is only lowered by one
+	Declaration = Part(mutate.OfDeclaration)
+	Stable      = Part(mutate.OfStable) // that word, for one relation that stays persistent
+	Sync        = Part(mutate.OfSync)   // all syncs of a relation that is declared with "synced by"
+	Branch      = Part(mutate.OfBranch) // of a disjunction
 )
 
 // OfDeclaration reports whether the part belongs to a declaration.
@@ -70,6 +72,15 @@ type Mutant struct {
 	Names  []string
 	Spec   failure.Spec // the bounds at which the status was established
 	Reason string       // why the mutant is undecided
+
+	// Guard is the text of the part if that is a premise, a quorum or the word stable, and Selector names it for --without.
+	Guard, Selector string
+	// Rounds is the length of the run that violates an invariant. A shorter one may exist.
+	Rounds int
+	// Implied means that the guard only reads a relation whose own rule has a guard with an attack.
+	Implied bool
+
+	isClear bool // the guard is a quorum, a comparison, a negation or the word stable
 }
 
 // Invariant is the evidence that an invariant can fail.
@@ -90,7 +101,7 @@ type Result struct {
 	Larger *verify.Verdict
 	// Complete is false if a time limit, a memory limit or an interrupt ended the analysis.
 	Complete bool
-	// TooLarge means that no deletion was tried, so Complete is false too; see [Options.Large].
+	// TooLarge means that the mutants are only the guards, and were only sampled, so Complete is false too; see [Options.Large].
 	TooLarge bool
 	// Invented suggests missing validity properties. It does not affect [Result.Inconclusive].
 	Invented []Invention
@@ -135,6 +146,15 @@ func (r *Result) BoundsTooSmall() bool {
 // failsLater reports whether the original has a counterexample at the larger bounds.
 func (r *Result) failsLater() bool { return r.Larger != nil && r.Larger.Kind == verify.Counterexample }
 
+// Attacked lists the guards without which an invariant is violated, the clearest first.
+func (r *Result) Attacked() []*Mutant {
+	list := slices.DeleteFunc(slices.Clone(r.Mutants), func(m *Mutant) bool { return m.Guard == "" || m.Status != Violates })
+	slices.SortStableFunc(list, func(m, n *Mutant) int { return m.rank() - n.rank() })
+	return list
+}
+
+func (m *Mutant) rank() int { return bit(!m.isClear) + bit(m.Part == Premise) }
+
 // Clauses groups the mutants by clause.
 func (r *Result) Clauses() (groups [][]*Mutant) {
 	for i, m := range r.Mutants {
@@ -159,6 +179,8 @@ func (m *Mutant) Name() string {
 		return "stability of " + relationOf(text)
 	case Sync:
 		return "syncing of " + relationOf(text)
+	case Quorum:
+		return "last member of the quorum " + text
 	case Branch:
 		return "branch " + text
 	case Declaration:

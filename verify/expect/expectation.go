@@ -47,7 +47,8 @@ type Expectation struct {
 	given            dedalus.Settings
 	openEOT, openEFF bool               // see Open
 	constants        []dedalus.Constant // the overridden constants, sorted by name
-	variant          *dedalus.Program   // the program with Roles and constants, or nil if there are none
+	without          string             // the selector of the removed guard, or ""
+	variant          *dedalus.Program   // the program with Roles, constants and without, or nil if there are none
 	resizedRole      *dedalus.Role      // the role of sizes=, with its nodes before the change, or nil
 	smaller          *sharedProof       // of the previous size under sizes=, or nil
 	allRounds        bool               // search past an early violation; see Baseline.Upgrade
@@ -70,6 +71,9 @@ func (e Expectation) setting() string {
 	}
 	for _, k := range e.constantWords() {
 		text += " " + k
+	}
+	if e.RemovesGuard() { // without its line, so that a baseline outlasts an edit above it
+		text += fmt.Sprintf(" %s=%q", dedalus.WithoutKey, e.variant.Datalog().Without.Text)
 	}
 	return text
 }

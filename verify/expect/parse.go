@@ -235,6 +235,7 @@ func (l *line) read(ctx context.Context, p *dedalus.Program, words []word) Expec
 func (l *line) specification(e *Expectation, words []word, whole word, p *dedalus.Program) {
 	words, p = l.resize(e, words, p)
 	words, p = l.redefine(e, words, p)
+	words, p = l.remove(e, words, p)
 	var given dedalus.Settings
 	set := map[string]bool{}
 	keys := dedalus.SettingKeys()

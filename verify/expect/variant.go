@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/datalog"
 	"molly/internal/base/setting"
+	"molly/internal/decide/mutate"
 )
 
 // resize reads the settings such as role=writer=w1,w2. It returns the other words, and the program to
@@ -80,6 +81,33 @@ func (l *line) redefine(e *Expectation, words []word, p *dedalus.Program) ([]wor
 	return rest, variant
 }
 
+// remove is like resize for the removal of a guard, such as without="42:notin fenced".
+func (l *line) remove(e *Expectation, words []word, p *dedalus.Program) ([]word, *dedalus.Program) {
+	var rest []word
+	for _, w := range words {
+		text, removes := strings.CutPrefix(w.text, dedalus.WithoutKey+"=")
+		if !removes {
+			rest = append(rest, w)
+			continue
+		}
+		selector, err := parseLike(datalog.String(""), text)
+		if err != nil || e.RemovesGuard() {
+			l.fail(w, "an expectation can remove one guard", "write `without=\"42:notin fenced\"`")
+			continue
+		}
+		variant, _, err := mutate.Without(context.Background(), p, selector.Text())
+		if err != nil {
+			l.fail(w, err.Error(), "")
+			continue
+		}
+		p, e.variant, e.without = variant, variant, selector.Text()
+	}
+	return rest, p
+}
+
+// RemovesGuard reports whether the expectation is about the spec without one of its guards.
+func (e Expectation) RemovesGuard() bool { return e.without != "" }
+
 // parseLike parses a value of the same type as another. The quotes of a string are optional.
 func parseLike(other datalog.Value, text string) (datalog.Value, error) {
 	if other.Type() == datalog.Integer {
@@ -122,6 +150,9 @@ func (e Expectation) Define(ofFile []string) []string {
 	own := e.constantWords()
 	for _, r := range e.Roles {
 		own = append(own, dedalus.RolePrefix+r.String())
+	}
+	if e.RemovesGuard() {
+		own = append(own, dedalus.WithoutPrefix+e.without)
 	}
 	return setting.Redefine(ofFile, own...)
 }

@@ -27,7 +27,7 @@ const (
 	StateTable
 	// Outline has only the milestones of a safety violation, of a stuck run, or of goals that hold.
 	Outline
-	// OutlineIfLong is Outline for a long safety violation or stuck run, and otherwise AutomaticStyle.
+	// OutlineIfLong is Outline for an attack, a long safety violation or a long stuck run, and otherwise AutomaticStyle.
 	OutlineIfLong
 )
 
@@ -93,6 +93,8 @@ func (s Subject) outline(told *story.Story, o lamport.Options) *outline.Outline 
 		return outline.Of(told)
 	case selectsSteps:
 		return nil
+	case s.Style == OutlineIfLong && told.IsAttack() && outline.Applies(told):
+		return outline.Of(told)
 	case s.Style == OutlineIfLong, s.Style == StateTable && s.Show == nil && told.Stuck == nil:
 		return outline.OfLong(told)
 	}

@@ -15,7 +15,15 @@ import (
 // Conditions lists the phrases by which a claim says less than the user has asked. [Claim.Short] and
 // [Claim.Sentence] contain each one.
 func (c *Claim) Conditions() []string {
-	return slices.Concat(c.restrictions(c.part.Constants, c.model.Caps), c.provisos(), c.cutShort())
+	return slices.Concat(c.removal(), c.restrictions(c.part.Constants, c.model.Caps), c.provisos(), c.cutShort())
+}
+
+// removal returns the guard that the user has removed, if any. A sentence has it in the name of the program.
+func (c *Claim) removal() []string {
+	if c.program.Without == nil {
+		return nil
+	}
+	return []string{c.program.Without.String()}
 }
 
 // restrictions returns some constants and caps, and then the smaller roles.
@@ -123,6 +131,7 @@ func (c *Claim) Short() string {
 	if c.recovery != 0 && c.model.Settle && c.model.Spec.Crashes > 0 {
 		text += " if crashes stop"
 	}
+	text += continued(", ", c.removal())
 	if restricted := c.Restricted(); restricted != "" {
 		return text + ", with " + restricted
 	}

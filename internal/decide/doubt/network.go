@@ -31,14 +31,7 @@ func unstatedNetwork(ctx context.Context, source *dedalus.Program, a *decide.Ans
 		return nil
 	}
 	w.Text = "the spec does not state its network, and " + neededFault(proof.Fragile.Scenario) + " violates an invariant"
-	network, faults := "async=yes", "late or duplicated"
-	if spec := proof.Fragile.Spec; !spec.Async {
-		network, faults = fmt.Sprint("delay=", spec.Delay), "late"
-	} else if reliable {
-		network, faults = "async=reliable", "late"
-	}
-	w.Hint = "if messages can be " + faults + ", add `" + network + "` to the directive, and fix the protocol"
-	w.Hint += "; otherwise state the timing, such as `delay=0`"
+	w.Hint = proof.Fragile.NetworkAdvice() + "; otherwise state the timing, such as `delay=0`"
 	return []verify.Warning{w}
 }
 

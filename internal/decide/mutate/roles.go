@@ -40,6 +40,12 @@ func (s *Source) RolesInRuns(runs []*eval.Run) Roles {
 	return roles
 }
 
+// StaticRoles is [Source.Roles] without any run. It takes no relation for a forbidden state.
+func (s *Source) StaticRoles() Roles {
+	roles, _ := s.roles(s.Program.Datalog(), func(datalog.RelID) (bool, error) { return false, nil }) // it cannot fail
+	return roles
+}
+
 func (s *Source) roles(p *datalog.Program, isForbidden func(datalog.RelID) (bool, error)) (Roles, error) {
 	roles := Roles{Frozen: map[string]bool{}, Outcomes: map[string]bool{}, ghosts: map[string]bool{}}
 	var messages, properties []string

@@ -1,5 +1,5 @@
 // Package mutate edits the source text of a program and evaluates the result. Packages coverage and
-// repair share it.
+// repair share it with the removal of a guard (guard.go).
 //
 // Edits apply to the user's clauses, and the loader checks and desugars every edited program. No
 // edit can therefore reach a generated rule, and new language forms need no support here.
@@ -67,6 +67,20 @@ func (s *Source) IsRole(a Atom) bool {
 // Text returns the text of a span.
 func (s *Source) Text(at Span) string { return s.Files[at.File].Text[at.Start:at.End] }
 
+// OneLine returns the text of a span without its comments and line breaks.
+func (s *Source) OneLine(at Span) string {
+	var text strings.Builder
+	end := 0
+	for _, t := range syntax.Parse("", s.Text(at)+";").Clauses[0].Tokens {
+		if t.Pos.Offset > end {
+			text.WriteByte(' ')
+		}
+		text.WriteString(t.Value)
+		end = t.Pos.Offset + len(t.Value)
+	}
+	return text.String()
+}
+
 // Position returns the position at which a span starts.
 func (s *Source) Position(at Span) datalog.Position {
 	p := s.Files[at.File].Position(at.Start)
@@ -90,13 +104,17 @@ func (s *Source) Edited(file int, edits []Edit) string {
 
 // Apply loads the edited program. The program is nil if the edits cause an error.
 func (s *Source) Apply(ctx context.Context, edits ...Edit) (*dedalus.Program, dedalus.Diagnostics) {
+	return s.Program.Reload(ctx, s.editedFiles(edits))
+}
+
+func (s *Source) editedFiles(edits []Edit) []*syntax.File {
 	files := slices.Clone(s.Files)
 	for i, f := range files {
 		if text := s.Edited(i, edits); text != f.Text {
 			files[i] = f.Reparse(text)
 		}
 	}
-	return s.Program.Reload(ctx, files)
+	return files
 }
 
 // DeleteItem deletes an element of a list of two or more, with its comma.

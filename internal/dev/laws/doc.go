@@ -11,6 +11,7 @@
 //   - [Hints]: applying a hint gives a valid program without the diagnostic.
 //   - [Causes]: each message, change and absence in a cause or figure is in the run, and a cause has all,
 //     or a closed slice.
+//   - [Attacks]: the figure of --without is true of both runs.
 //   - [Comparisons]: the deciding step of --against differs between the runs, and the fix alone changes it.
 //   - [Waits]: a stuck run stays stuck, and recovers if a confirmed wait is lifted in any turn of its loop.
 //   - [Labels]: each quorum and each number of attempts in a lineage holds in reruns of the whole spec.

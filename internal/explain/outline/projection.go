@@ -28,6 +28,7 @@ func project(s *story.Story) *builder {
 		b.chooseVocabulary()
 	}
 	b.addDecision()
+	b.addReasons()
 	b.addFaults()
 	for _, r := range b.Vocabulary {
 		b.addChanges(r)
@@ -210,6 +211,12 @@ func (b *builder) addDecision() {
 	if d == nil {
 		return
 	}
+	if d.Keeps {
+		for _, s := range d.Bug {
+			b.put(Fault, s).Deciding = true
+		}
+		return
+	}
 	p := place{time: d.Time, phase: writePhase, node: d.Node}
 	if len(d.Bug) > 0 {
 		first := d.Bug[0]
@@ -220,5 +227,14 @@ func (b *builder) addDecision() {
 	m.Steps = slices.Clone(d.Taken())
 	for _, s := range m.Steps {
 		b.owner[s] = m
+	}
+}
+
+// addReasons adds the changes that make the guard of an attack fail.
+func (b *builder) addReasons() {
+	if d := b.Story.Decision; d != nil {
+		for _, s := range slices.DeleteFunc(d.Reasons(), b.Story.Hides) {
+			b.put(State, s)
+		}
 	}
 }

@@ -28,6 +28,8 @@ type Decision struct {
 	// DelayedUntil is the round in which the fixed program takes the steps of Bug after all, or 0. It is
 	// set only if the fix prevents no other step of the conflict.
 	DelayedUntil int
+	// Keeps means that Bug has the tuples that an outage erases, and that the fixed program keeps them.
+	Keeps bool
 	// Fixed is the fixed run. [Story.Against] lists its steps.
 	Fixed *Story
 
@@ -57,6 +59,9 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 func (s *Story) decideFrom(c *comparison, builders [2]*builder, start *facts.Trail) *Decision {
 	if start == nil {
 		return nil
+	}
+	if d := s.decideAtOutage(c, builders, start); d != nil {
+		return d
 	}
 	for _, end := range []*facts.Trail{start.End(), c.lastStep(start)} {
 		if d := s.decideAt(c, builders, start, c.FirstInSameState(end)); d != nil {
@@ -120,6 +125,9 @@ func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.
 		d.Refusal = c.refusal(builders, ownRun, d.Bug)
 	} else if len(d.Bug) == 0 {
 		d.BugRefusal = cmp.Or(s.overrideAt(d.Node, d.Time), c.refusal(builders, otherRun, d.Fix))
+	}
+	if s.IsAttack() && len(d.Fix) == 0 {
+		d.Refusal = c.refusalByGuard(builders, d, end, d.Refusal)
 	}
 	if queued && len(d.Fix) == 0 {
 		d.Refusal = builders[otherRun].handledInstead(c.twin(builders, end.Next.Side,
@@ -323,6 +331,10 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	if d.BugRefusal != nil && d.BugRefusal.Still().Overrides {
 		b.add(d.BugRefusal)
 		s.look(d.BugRefusal).Marked = true
+	}
+	for _, reason := range d.Reasons() {
+		b.add(reason)
+		s.Show(reason.Node, reason.Time)
 	}
 	s.Decision = d
 	b.sort()

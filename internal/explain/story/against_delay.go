@@ -19,7 +19,7 @@ const catchUpRounds = 20
 // of the conflict get a turn: first as they are, and then at the end of longer runs, when a step that the fix
 // adds has had its effect.
 func (s *Story) beyondDelay(ctx context.Context, d *Decision, c *comparison, builders [2]*builder) *Decision {
-	if s.builder.progress() || len(d.Bug) == 0 {
+	if s.builder.progress() || len(d.Bug) == 0 || d.Keeps {
 		return d
 	}
 	last := s.Violated.Time + catchUpRounds

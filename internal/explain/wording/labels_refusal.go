@@ -66,6 +66,14 @@ func (w Labeler) reason(s *story.Step) string {
 	return ": " + w.Guard(s.Guard, s.Node)
 }
 
+// refusing writes why a premise fails as a sentence. A flag is often an adjective, which a node cannot have.
+func (w Labeler) refusing(g *facts.Guard, node string) string {
+	if g.Kind == datalog.Negative && len(g.Tuple.Args) == 1 && len(w.Index.Behind(g)) == 0 {
+		return w.Tuple(g.Tuple, node) + w.Word(" holds at "+w.Name(node), "")
+	}
+	return w.Word(w.Name(node)+" ", "") + w.Guard(g, node)
+}
+
 var operators = [...]string{"=", "≠", "<", "≤", ">", "≥"}
 
 // Guard writes why a premise fails.

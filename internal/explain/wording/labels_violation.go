@@ -13,7 +13,21 @@ import (
 )
 
 // Violation writes the name of the invariant and the conflict, or returns "" if there is none.
-func (w Labeler) Violation() string {
+func (w Labeler) Violation() string { return w.attacking(w.violation()) }
+
+// attacking puts the removed guard, if there is one, before the statement of a result.
+func (w Labeler) attacking(result string) string {
+	g := w.Run.Program().Without
+	switch {
+	case g == nil, result == "":
+		return result
+	case g.Quorum:
+		return w.Word("Attack with the quorum “"+g.Text+"” lowered by one. ", "("+g.Text+")\u00a0−\u00a01: ") + result
+	}
+	return w.Word("Attack without the guard “"+g.Text+"”. ", "−("+g.Text+"): ") + result
+}
+
+func (w Labeler) violation() string {
 	if w.Violated.Relation == datalog.NoRelation {
 		return ""
 	}
@@ -40,20 +54,24 @@ func (w Labeler) Violation() string {
 	if w.Violated.Holds && w.Transient == nil { // the other violations are at the end of the run
 		round = fmt.Sprint(w.Word(" in round\u00a0", " @"), w.Violated.Time)
 	}
-	return w.Word("Violation", "×") + w.invariant() + round + ": " + strings.Join(claims, ", ")
+	named := w.Word("Violation", "×") + w.invariant() + round
+	if w.IsAttack() && w.Violated.Holds && w.invariant() != "" { // its subject is the guard, not the conflict
+		return named
+	}
+	return named + ": " + strings.Join(claims, ", ")
 }
 
 // Stuck writes the tuple that keeps holding from some round on, or else the conflict.
 func (w Labeler) Stuck(since int) string {
 	start := fmt.Sprint(w.Word("Stuck, waiting since round\u00a0", "× @"), since, w.Word("", "…"))
 	if w.Transient == nil {
-		return start + w.Word(". ", " ") + w.Violation()
+		return w.attacking(start + w.Word(". ", " ") + w.violation())
 	}
 	text, nodes := w.claim(w.Violated)
 	if nodes != nil {
 		text += w.at(nodes[0])
 	}
-	return start + ": " + text
+	return w.attacking(start + ": " + text)
 }
 
 // claims writes some claims, each once with all its nodes.

@@ -51,6 +51,14 @@ func (p Prose) Actions(steps []*story.Step) (list []string) {
 	return list
 }
 
+// Stated writes the tuple of each step after a verb.
+func (p Prose) Stated(verb string, steps []*story.Step) (list []string) {
+	for _, s := range steps {
+		list = append(list, verb+p.tuple(s.Tuple, s.Node))
+	}
+	return list
+}
+
 // broadcasts groups the messages that differ only in their receivers. Any other step is alone.
 func (p Prose) broadcasts(steps []*story.Step) [][]*story.Step {
 	return groupBy(steps, func(s *story.Step) any {

@@ -56,13 +56,12 @@ func newCoverage(r *coverage.Result) *coverageData {
 			case coverage.ViolatesLater:
 				part.Kind = Bad
 			}
-			if m.Part == coverage.Rule || m.Part == coverage.Stable || m.Part == coverage.Sync {
+			switch start := m.Deleted.Offset - clause.Offset; {
+			case m.Part == coverage.Rule:
 				part.Text = "rule" // it has no span of its own
-				if m.Part != coverage.Rule {
-					part.Text = m.Name()
-				}
-			} else {
-				start := m.Deleted.Offset - clause.Offset
+			case m.Part == coverage.Stable, m.Part == coverage.Sync, m.Part == coverage.Quorum, start < done: // nor have these
+				part.Text = m.Name()
+			default:
 				c.Parts, done = append(c.Parts, coveredPart{Text: clause.Text[done:start]}, part), start+len(part.Text)
 			}
 			c.Notes = append(c.Notes, part)

@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,7 +19,7 @@ const listedDoubts = 12
 // doubt about the network, or nil.
 func (s *Summary) stateDoubts(g verify.Grounds, late *prove.Witness) {
 	if late != nil {
-		s.AddCommand(NoteRow, "outside this failure model, an invariant is violated if "+faultsOf(late.Scenario), s.witness(late))
+		s.AddCommand(NoteRow, "outside this failure model, an invariant is violated if "+FaultsOf(late.Scenario), s.witness(late))
 	}
 	doubts := g.Doubts
 	if mistake := doubts.Mistake(); mistake != nil {
@@ -27,13 +28,24 @@ func (s *Summary) stateDoubts(g verify.Grounds, late *prove.Witness) {
 	} else if g.Doubt() == nil {
 		return
 	}
+	if s.subject.Program.Without != nil && late == nil { // the spec as written may need no edit
+		s.Add(NextRow, "the removal of the guard may have caused the doubt")
+	} else {
+		s.adviseComments(doubts, late)
+	}
+	if s.subject.Accept != nil {
+		s.AddCommand(NextRow, "to accept every doubt without an edit:", s.subject.Accept(doubts.Codes()))
+	}
+}
+
+// adviseComments adds the comment that accepts each doubt.
+func (s *Summary) adviseComments(doubts verify.Doubts, late *prove.Witness) {
 	for i, d := range doubts[:min(len(doubts), listedDoubts)] {
 		advice := "resolve the warning, or if it is intended, add this comment to %s:"
 		if d.Code == verify.CodeVacuous {
 			advice = "if the invariant is meant to be vacuous, add this comment to %s:"
-		} else if d.Code == verify.CodeLateMessage {
-			fix, _, _ := strings.Cut(d.Hint, ";")
-			s.Add(NextRow, "%s", strings.ReplaceAll(fix, "`", ""))
+		} else if d.Code == verify.CodeLateMessage && late != nil {
+			s.Add(NextRow, "%s", strings.ReplaceAll(late.NetworkAdvice(), "`", ""))
 			advice = "if they always take one round, add this line to %s:"
 		} else if i > 0 {
 			advice = "likewise for %s:"
@@ -43,15 +55,12 @@ func (s *Summary) stateDoubts(g verify.Grounds, late *prove.Witness) {
 	if more := len(doubts) - listedDoubts; more > 0 {
 		s.Add(NextRow, "likewise for %s", numeral.Count(more, "more warning"))
 	}
-	if s.subject.Accept != nil {
-		s.AddCommand(NextRow, "to accept every doubt without an edit:", s.subject.Accept(doubts.Codes()))
-	}
 }
 
-// faultsOf lists the faults of a scenario in one line.
-func faultsOf(sc failure.Scenario) string {
+// FaultsOf lists the faults of a scenario in one line, without its inputs.
+func FaultsOf(sc failure.Scenario) string {
 	faults := slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool { return f.Kind == failure.Input })
-	return strings.Join(faults.Summary(), "; ")
+	return cmp.Or(strings.Join(faults.Summary(), "; "), "no faults")
 }
 
 // withholdProofs removes the statements that someone could cite, and the advice on further searches. They are about a spec

@@ -52,7 +52,7 @@ func (s *Summary) adviseAfterProof(r *prove.Result, o obstacle.Set, smaller *dec
 	if smaller != nil {
 		for _, t := range smaller.Theorems {
 			s.provedWithin(t, "")
-			step := "to accept that smaller instance, run:"
+			step := "to prove only that smaller instance, which can hide a flaw, run:"
 			if t.Goal == decide.Progress && len(smaller.Theorems) > 1 {
 				step = "and for progress:"
 			}

@@ -155,7 +155,7 @@ func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
 	capped.Claim = claim.OfProof(subject.Program, proof, part)
 	got := fmt.Sprint(OfProof(subject, r, &decide.Answer{Theorems: []*decide.Theorem{capped}}).Remarks())
 	const want = "[{Obstacle [{there is no proof: integers grow (term changes at terms.ded:3) }]} " +
-		"{Next [{to accept that smaller instance, run: [negative too large] term=3}]}]"
+		"{Next [{to prove only that smaller instance, which can hide a flaw, run: [negative too large] term=3}]}]"
 	if got != want {
 		t.Errorf("Remarks() = %s, want %s", got, want)
 	}

@@ -30,7 +30,18 @@ func (a *Against) Problem() string {
 }
 
 // String describes the result in a few lines.
-func (a *Against) String() string {
+func (a *Against) String() string { return a.lines("with the bug", "with the fix") }
+
+// Describe returns the heading and the lines of the result. asWritten means that the fix is the spec as written, and
+// the bug the removal of a guard.
+func (a *Against) Describe(asWritten bool) (heading, lines string) {
+	if asWritten {
+		return "Against the spec as written", a.lines("in the attack", "as written   ")
+	}
+	return "Against the fix", a.String()
+}
+
+func (a *Against) lines(bugLabel, fixLabel string) string {
 	if problem := a.Problem(); problem != "" {
 		return problem + "\n"
 	}
@@ -52,6 +63,6 @@ func (a *Against) String() string {
 	if a.EOT > 0 {
 		longer = fmt.Sprintf("The fix needs a longer run to recover (--eot %d).\n", a.EOT)
 	}
-	return fmt.Sprintf("%s passes this scenario; %s decides at time %d%s:\n  with the bug  %s\n  with the fix  %s\n",
-		a.Spec, a.Node, a.Time, on, list(a.Bug), fix) + longer
+	return fmt.Sprintf("%s passes this scenario; %s decides at time %d%s:\n  %s  %s\n  %s  %s\n",
+		a.Spec, a.Node, a.Time, on, bugLabel, list(a.Bug), fixLabel, fix) + longer
 }

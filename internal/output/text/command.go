@@ -18,9 +18,10 @@ import (
 // subject's program and failure model and the given faults.
 func (s Subject) Command(command string, faults failure.Scenario) string {
 	words := slices.Concat([]string{"molly", command}, s.quotedFiles(), s.loaderFlags())
-	words = append(words,
-		"--eot", strconv.Itoa(s.Spec.EOT), "--eff", strconv.Itoa(s.Spec.EFF),
-		"--crashes", strconv.Itoa(s.Spec.Crashes), "--nodes", Quote(failure.QuoteNodes(s.Nodes)))
+	if s.Spec.EOT > 0 {
+		words = append(words, "--eot", strconv.Itoa(s.Spec.EOT), "--eff", strconv.Itoa(s.Spec.EFF))
+	}
+	words = append(words, "--crashes", strconv.Itoa(s.Spec.Crashes), "--nodes", Quote(failure.QuoteNodes(s.Nodes)))
 	for _, w := range WiderFlags(roles.Abbreviate(s.Program, s.Spec), s.Own) {
 		words = append(words, Quote(w))
 	}
@@ -117,7 +118,7 @@ func (s Subject) CheckCommand(file string) string {
 	return strings.Join(words, " ") + " " + strings.Join(s.quotedFiles(), " ")
 }
 
-// loaderFlags returns the flags -I, -D, --role and --accept-doubt.
+// loaderFlags returns the flags -I, -D, --role, --accept-doubt and --without.
 func (s Subject) loaderFlags() (words []string) {
 	for _, dir := range s.Include {
 		words = append(words, "-I", Quote(dir))

@@ -14,13 +14,22 @@ import (
 	"molly/verify/coverage"
 )
 
-// Coverage writes the result of a coverage analysis, with the annotated source unless brief is set.
-func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief bool) error {
+// CoverageDetail selects the parts of a coverage result.
+type CoverageDetail struct {
+	Brief   bool // omit the annotated source
+	Verbose bool // list all guards
+}
+
+// Coverage writes the result of a coverage analysis.
+func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, detail CoverageDetail) error {
 	p := &printer{Style: style, w: w}
+	if r.TooLarge && r.Verdict.Kind == verify.Counterexample { // an attack on a mutant has found it
+		s.Spec = r.Verdict.Spec
+		p.printf("%s\nTo see why, run: %s\n", r.Verdict.Describe(s.Name()), s.Command("explain", r.Verdict.Findings[0].Scenario))
+		return p.err
+	}
 	if r.TooLarge {
-		p.printf("%s was only sampled for invented values: %s.\n", s.Name(), numeral.Count(len(r.Invented), "finding"))
-		p.inventions(s, r.Invented)
-		p.printf("\n%s: %s; to try small bounds, set --eot and --eff\n", p.Paint(Doubt, "inconclusive"), r.Inconclusive())
+		p.largeCoverage(s, r, detail.Verbose)
 		return p.err
 	}
 	if v := r.Verdict; v.Kind != verify.Certified {
@@ -38,7 +47,7 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 	p.printf("\n")
 	file := ""
 	for _, mutants := range r.Clauses() {
-		if at := mutants[0].Clause.Pos; !brief {
+		if at := mutants[0].Clause.Pos; !detail.Brief {
 			if at.File != file {
 				file = at.File
 				p.section(file)
@@ -46,6 +55,7 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 			p.annotate(mutants)
 		}
 	}
+	p.guards(s, r, detail.Verbose)
 	p.mutants("Premises that no invariant needs", r, func(m *coverage.Mutant) bool {
 		return m.Part == coverage.Premise && m.Status.Survived()
 	})
@@ -121,7 +131,7 @@ func (p *printer) annotate(mutants []*coverage.Mutant) {
 				if m.Part == coverage.Rule {
 					marked, _, _ = strings.Cut(marked, " :-")
 				}
-				if slices.Contains([]coverage.Part{coverage.Rule, coverage.Branch, coverage.Stable, coverage.Sync}, m.Part) {
+				if slices.Contains([]coverage.Part{coverage.Rule, coverage.Quorum, coverage.Branch, coverage.Stable, coverage.Sync}, m.Part) {
 					note = string(m.Part) + " " + note
 				}
 				p.printf("%*s%s\n", 7+runewidth.StringWidth(line[:at-start]), "",

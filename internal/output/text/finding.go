@@ -88,7 +88,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		section("Cause", p.cause(why.Cause))
 	}
 	if why.Against != nil {
-		section("Against the fix", why.Against.String())
+		section(why.Against.Describe(s.Program.Without != nil))
 	}
 	section("Note", caveats(s, f, why))
 	if always := why.Reason != nil || why.Cause == nil; why.Run != nil && (always || room > headingLines) {

@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"molly/dedalus/datalog"
@@ -66,7 +65,8 @@ func (p *printer) inductiveInvariant(r *prove.Result) {
 // ProveCommand writes the command line that runs prove with the given options.
 func (s Subject) ProveCommand(o prove.Options) string {
 	s.Spec = o.Spec
-	text := strings.Replace(s.Command("prove", nil), fmt.Sprintf(" --eot %d --eff %d", s.Spec.EOT, s.Spec.EFF), "", 1)
+	s.Spec.EOT = 0
+	text := s.Command("prove", nil)
 	if o.Settle {
 		text += " --settle"
 	}

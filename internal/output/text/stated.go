@@ -1,11 +1,8 @@
 package text
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 
-	"molly/failure"
 	"molly/internal/explain/cause"
 	"molly/internal/output/summary"
 	"molly/verify"
@@ -37,7 +34,7 @@ func State(s Subject, r Search, why Explained) Stated {
 	stated.FirstLine = stated.Summary.FirstLine()
 	if r.Choice != nil && r.Choice.Unresolved != nil {
 		faults := r.Choice.Unresolved.Scenario
-		stated.Run = []summary.Row{{Topic: "Run", Statements: []summary.Statement{{Text: faultsOf(faults), Command: s.Command("run", faults)}}}}
+		stated.Run = []summary.Row{{Topic: "Run", Statements: []summary.Statement{{Text: summary.FaultsOf(faults), Command: s.Command("run", faults)}}}}
 	}
 	for _, note := range r.Further.notes(Style{}, s) {
 		stated.Summary.AddCommand(summary.NoteRow, note.Text, note.Command)
@@ -84,7 +81,7 @@ func counterexampleRows(s Subject, r Search, why Explained) (rows []summary.Row)
 		add("Invariant", summary.DefaultApplies)
 	}
 	f := r.Findings[0]
-	add(summary.FaultsRow, faultsOf(f.Scenario))
+	add(summary.FaultsRow, summary.FaultsOf(f.Scenario))
 	add(summary.NoteRow, caveats(s, f, why.of(r)), minimality(s, r)+permanence(r.Choice))
 	var invariants []string
 	for _, q := range invariantRows(s, r) {
@@ -92,10 +89,4 @@ func counterexampleRows(s Subject, r Search, why Explained) (rows []summary.Row)
 	}
 	add("Invariants", invariants...)
 	return rows
-}
-
-// faultsOf lists the faults of a scenario in one line, without its inputs.
-func faultsOf(sc failure.Scenario) string {
-	faults := slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool { return f.Kind == failure.Input })
-	return cmp.Or(strings.Join((&printer{}).faults(faults), "; "), "no faults")
 }

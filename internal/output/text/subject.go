@@ -36,8 +36,10 @@ type Subject struct {
 	Arguments []string
 }
 
-// Name names the program in a sentence.
-func (s Subject) Name() string { return strings.Join(s.Files, " ") }
+// Name names the program in a sentence, with any guard that the user has removed.
+func (s Subject) Name() string { return s.Program.Named(s.files()) }
+
+func (s Subject) files() string { return strings.Join(s.Files, " ") }
 
 // Title names the program with the flags that change it.
 func (s Subject) Title() string {
@@ -55,7 +57,7 @@ func (s Subject) titleWords() []string {
 		accepts := func(definition string) bool { return strings.HasPrefix(definition, dedalus.AcceptPrefix) }
 		s.Define = append(slices.DeleteFunc(slices.Clone(s.Define), accepts), dedalus.AcceptPrefix+strings.Join(s.Program.AcceptedDoubts, ","))
 	}
-	return append([]string{s.Name()}, s.loaderFlags()...)
+	return append([]string{s.files()}, s.loaderFlags()...)
 }
 
 // shown returns a failure model as prose writes it.

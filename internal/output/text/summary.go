@@ -55,7 +55,7 @@ func (p *printer) firstLine(s Subject, sum *summary.Summary) {
 	}
 	line := p.Paint(colour, sum.Keyword) + ": " + sum.Sentence
 	// After a long path, the breaks would depend on the directory.
-	if columns(s.Name()) > screenWidth/3 {
+	if columns(s.files()) > screenWidth/3 {
 		p.printf("%s\n", line)
 	} else {
 		p.wrapf("", "%s", line)

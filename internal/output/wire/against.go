@@ -25,3 +25,10 @@ type Against struct {
 	// the round in which the fix takes the actions of the bug after all, if it only delays them
 	DelayedUntil int `json:"delayed_until,omitempty"`
 }
+
+// RemovedGuard is the guard that --without has removed.
+type RemovedGuard struct {
+	Text   string `json:"text"`             // its source text
+	Line   int    `json:"line"`             // the line on which it begins
+	Quorum bool   `json:"quorum,omitempty"` // it is a quorum, which was only lowered by one
+}

@@ -42,8 +42,10 @@ type Mutant struct {
 	Position *Position       `json:"position"` // its first character
 	Status   coverage.Status `json:"status"`   // the effect of the deletion
 	// the properties that the deletion violates or disables, or the result that it changes
-	Names  []string `json:"names,omitempty"`
-	Reason string   `json:"reason,omitempty"` // why the mutant is undecided
+	Names   []string `json:"names,omitempty"`
+	Reason  string   `json:"reason,omitempty"`  // why the mutant is undecided
+	Without string   `json:"without,omitempty"` // if the part is a guard, the value of --without that removes it
+	Rounds  int      `json:"rounds,omitempty"`  // the length of a run that violates an invariant; a shorter one may exist
 }
 
 // Invention is a run without a violation in which a constant replaces a variable of a head.
@@ -70,7 +72,7 @@ func NewSpecCoverage(r *coverage.Result) SpecCoverage {
 		out.Larger, out.LargerVerdict = new(r.Larger.Spec.Bounds()), r.Larger.Kind
 	}
 	mutant := func(m *coverage.Mutant) Mutant {
-		return Mutant{m.Part, m.Deleted.Text, newPosition(m.Deleted.Pos), m.Status, m.Names, m.Reason}
+		return Mutant{m.Part, m.Deleted.Text, newPosition(m.Deleted.Pos), m.Status, m.Names, m.Reason, m.Selector, m.Rounds}
 	}
 	for _, m := range r.Mutants {
 		out.Mutants = append(out.Mutants, mutant(m))

@@ -16,6 +16,8 @@ import (
 type Prove struct {
 	Schema  int           `json:"schema"`
 	Verdict prove.Verdict `json:"verdict"` // the answer for every EOT and EFF; proved only for a pass
+	// with --without, the removed guard; the result is then not about the spec as written
+	Without *RemovedGuard `json:"without,omitempty"`
 	// why the result is not a pass although no violation was found
 	Inconclusive string `json:"inconclusive,omitempty"`
 	OnlyClaims   bool   `json:"only_claims,omitempty"` // claims were checked, but no invariant

@@ -15,6 +15,8 @@ import (
 type Verify struct {
 	Schema  int         `json:"schema"`
 	Verdict verify.Kind `json:"verdict"` // the answer; certified only for a pass
+	// with --without, the removed guard; the result is then not about the spec as written
+	Without *RemovedGuard `json:"without,omitempty"`
 	// why the result is not a pass although no violation was found
 	Inconclusive string `json:"inconclusive,omitempty"`
 	OnlyClaims   bool   `json:"only_claims,omitempty"` // claims were checked, but no invariant

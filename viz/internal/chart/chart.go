@@ -276,6 +276,10 @@ func (c *chart) key() (entries []caption.Entry) {
 	if c.MarkKey != "" {
 		entries = append(entries, caption.Entry{Text: c.MarkKey, Sample: []scene.Shape{sample.Filled(c.Mark)}})
 	}
+	if c.shows["faded"] {
+		fill, frame, _ := c.faded(c.Ink)
+		entries = append(entries, caption.Entry{Text: "only in the attack", Sample: []scene.Shape{sample.Filled(fill).Drawn(frame)}})
+	}
 	if c.bars != nil {
 		bar := c.barShape(scene.Around(Point(0.4*c.Em, 0), barWidth*c.Em, c.Em))
 		entries = append(entries, caption.Entry{Text: "operation", Sample: []scene.Shape{bar}})

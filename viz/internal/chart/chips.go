@@ -63,7 +63,7 @@ func joined(a, b string) string {
 
 // joins reports whether two boxes of a node fit on one line.
 func (c *chart) joins(a, b Chip) bool {
-	return a.Class == b.Class && a.Marked == b.Marked && a.Framed == b.Framed &&
+	return a.Class == b.Class && a.Marked == b.Marked && a.Faded == b.Faded && a.Framed == b.Framed &&
 		(strings.HasPrefix(a.Class, "change") || a.Class == "input") && a.Operation+b.Operation == 0 &&
 		c.Face.Width(a.Text+", "+b.Text, c.Em, false) < math.Max(c.lane, 0.55*c.W)
 }
@@ -79,7 +79,8 @@ func (c *chart) interleave(stacks [][]Chip) (list []Chip) {
 			}
 			next := stack[row]
 			if last := len(list) - 1; adjacent && list[last].Text == next.Text && list[last].Class == next.Class &&
-				list[last].Marked == next.Marked && next.Class != "fault" && next.Class != "input" && next.Operation == 0 &&
+				list[last].Marked == next.Marked && list[last].Faded == next.Faded &&
+				next.Class != "fault" && next.Class != "input" && next.Operation == 0 &&
 				c.crossings(c.x(list[last].Nodes[0]), c.x(next.Nodes[0])) == 0 {
 				list[last].Nodes = append(slices.Clip(list[last].Nodes), next.Nodes...)
 				list[last].Tuples = slices.Concat(list[last].Tuples, next.Tuples)
@@ -113,8 +114,35 @@ func (c *Canvas) look(class string, marked bool) (fill scene.Colour, frame scene
 	return fill, frame, ink
 }
 
+// faded returns the look of a step that the protocol does not take, given its usual ink. The dashes also show in mono.
+func (c *Canvas) faded(ink scene.Colour) (fill scene.Colour, frame scene.Pen, _ scene.Colour) {
+	return scene.White, c.Pen(lighter(ink), 0.5, 0.8, 1.2), lighter(ink)
+}
+
+// lighter mixes a color with so much white that text in it stays legible in print.
+func lighter(colour scene.Colour) scene.Colour {
+	mixed := func(part uint8) uint32 { return (5*uint32(part) + 3*0xff) / 8 }
+	r, g, b := colour.Parts()
+	return scene.RGB(mixed(r)<<16 | mixed(g)<<8 | mixed(b))
+}
+
+// classOf returns the class of the item of a box.
+func classOf(ch Chip) string {
+	switch {
+	case ch.Marked:
+		return ch.Class + " marked"
+	case ch.Faded:
+		return ch.Class + " faded"
+	}
+	return ch.Class
+}
+
 func (c *chart) chip(ch Chip) {
 	fill, frame, ink := c.look(ch.Class, ch.Marked)
+	if ch.Faded && !ch.Marked {
+		fill, frame, ink = c.faded(ink)
+		c.shows["faded"] = true
+	}
 	bold := ch.Class == "change violating" || ch.Class == "fault"
 	if ch.Framed && !ch.Marked {
 		fill, frame = scene.White, c.Pen(c.Ink, 0.7)
@@ -154,13 +182,9 @@ func (c *chart) chip(ch Chip) {
 	} else {
 		shapes = append(shapes, scene.Rectangle(b, 0.18*c.Em).Filled(fill).Drawn(frame))
 	}
-	class := ch.Class
-	if ch.Marked {
-		class += " marked"
-	}
 	c.shows["input"] = c.shows["input"] || ch.Signed
 	c.boxes = append(c.boxes, scene.Item{
-		Class: class, Title: fmt.Sprintf("%s %s@%d", ch.Text, strings.Join(ch.Nodes, ", "), ch.Time),
+		Class: classOf(ch), Title: fmt.Sprintf("%s %s@%d", ch.Text, strings.Join(ch.Nodes, ", "), ch.Time),
 		Data:   Attributes("node", ch.Nodes[0], "time", strconv.Itoa(ch.Time), "faults", ch.Faults),
 		Tuples: ch.Tuples,
 		Shapes: append(shapes, c.Text(text, b.Centre().X-text.W/2, b.Y0+0.15*c.Em)...),

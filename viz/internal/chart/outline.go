@@ -144,6 +144,8 @@ func (c *outline) lookOf(r Row) (fill scene.Colour, frame scene.Pen, ink scene.C
 	fill, frame, ink = c.look(r.Class, r.Marked)
 	switch {
 	case r.Marked:
+	case r.Faded:
+		return c.faded(ink)
 	case r.Class == "junction":
 		frame = c.Pen(c.Rule, 0.5)
 	case r.Class == "input", r.Class == "fault":
@@ -177,12 +179,9 @@ func (c *outline) box(r Row, nodes, anchored []string, text Block, b scene.Box) 
 		shape = caption.NoteFrame(style, b)
 	}
 	shapes := append([]scene.Shape{shape}, c.anchors(b, anchored, frame)...)
-	class := r.Class
-	if r.Marked {
-		class += " marked"
-	}
+	c.shows["faded"] = c.shows["faded"] || (r.Faded && !r.Marked)
 	c.boxes = append(c.boxes, scene.Item{
-		Class: class, Title: fmt.Sprintf("%s %s@%d", r.Text, strings.Join(nodes, ", "), r.Time),
+		Class: classOf(r.Chip), Title: fmt.Sprintf("%s %s@%d", r.Text, strings.Join(nodes, ", "), r.Time),
 		Data:   Attributes("node", cmp.Or(nodes...), "time", strconv.Itoa(r.Time), "faults", r.Faults),
 		Tuples: r.Tuples,
 		Shapes: slices.Concat(shapes, c.Text(text, b.Centre().X-text.W/2, b.Y0+0.17*c.Em)),
@@ -203,14 +202,18 @@ func (r Row) remote() (list []*Message) {
 	return list
 }
 
-// inkOf returns the color of some messages, which shows whether any is late, or all are lost.
+// inkOf returns the color of some messages, which shows whether any is late, or all are lost or faded.
 func (c *outline) inkOf(messages ...*Message) scene.Colour {
 	isLate := func(m *Message) bool { return !m.Lost && (m.Bends || m.Duplicate) }
 	arrives := func(m *Message) bool { return !m.Lost }
+	ink := c.Chain
 	if slices.ContainsFunc(messages, isLate) || (messages != nil && !slices.ContainsFunc(messages, arrives)) {
-		return c.Bad
+		ink = c.Bad
 	}
-	return c.Chain
+	if messages != nil && !slices.ContainsFunc(messages, func(m *Message) bool { return !m.Faded }) {
+		return lighter(ink)
+	}
+	return ink
 }
 
 func (c *outline) arrow(m *Message, route ...scene.Point) {

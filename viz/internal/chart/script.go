@@ -77,6 +77,7 @@ type Message struct {
 	// Bends is set if the message leaves its round, and Faulty if a fault is the reason.
 	Lost, Bends, Faulty, Duplicate, Resent bool
 	Marked                                 bool
+	Faded                                  bool // see [Chip.Faded]
 	// Signed is set if Label begins with the sign of an input.
 	Signed bool
 }
@@ -112,6 +113,7 @@ type Chip struct {
 	Faults string
 	Tuples []string // see [scene.Item]
 	Marked bool
+	Faded  bool // it is a step of an attack that the protocol does not take
 	Framed bool // it is an event from outside
 	Signed bool // the text begins with the sign of an input, which the legend then explains
 	// Removes is set if the text has a removal, and Adds if it begins with a tuple that is added.

@@ -267,7 +267,7 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 		Lost: d.Lost, Bends: s.Delayed() || d.AfterEnd, Faulty: true, Duplicate: d.Copy,
 		Resent: d.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s),
 		Broadcast: c.words.Broadcast(s), Buffering: c.words.Buffering(s), Read: s.Message().Arrives,
-		Signed: c.words.HasInputSign(s),
+		Signed: c.words.HasInputSign(s), Faded: c.words.OnlyInAttack(s),
 	}
 	m.Tuple = c.tupleText(s.Tuple)
 	read := s.Tuple
@@ -311,7 +311,7 @@ func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 		Nodes: []string{c.words.Name(s.Node)}, Time: s.Time, Text: c.words.Line(group),
 		Class: classOf(s), Marked: c.words.IsMarked(s), Faults: failure.Names(c.words.AllFaults(s)),
 		Framed: s.Kind == story.Input && c.words.Charted, Signed: c.words.HasInputSign(s),
-		Tuples: c.tuplesOf(group),
+		Tuples: c.tuplesOf(group), Faded: c.onlyInAttack(group),
 	}
 	first.Removes = slices.ContainsFunc(group, func(s *story.Step) bool { return s.Kind == story.Loss })
 	first.Adds = c.words.AddsBareTuple(s)
@@ -337,6 +337,11 @@ func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 		}}
 	}
 	return []chart.Chip{first}
+}
+
+// onlyInAttack reports whether the protocol takes none of the steps of a box.
+func (c *canvas) onlyInAttack(steps []*story.Step) bool {
+	return len(steps) > 0 && !slices.ContainsFunc(steps, func(s *story.Step) bool { return !c.words.OnlyInAttack(s) })
 }
 
 // needsSender reports whether a node takes a message from its queue that looks like one from another sender.

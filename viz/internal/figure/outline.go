@@ -110,6 +110,7 @@ func (c *canvas) rowOf(m *outline.Milestone, words outline.Words) chart.Row {
 		Chip:  chart.Chip{Time: m.Time, Class: string(m.Kind), Marked: words.IsMarked(m), Tuples: c.tuplesOf(m.Steps)},
 		Label: words.Messages(m, true), Context: words.Context(m),
 	}
+	r.Faded = c.onlyInAttack(m.Steps)
 	if m.Kind == outline.Loss {
 		r.Label = words.LostMessages(m)
 	} else {

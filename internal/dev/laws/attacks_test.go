@@ -1,0 +1,13 @@
+package laws
+
+import (
+	"testing"
+
+	"molly/internal/explain/story"
+)
+
+// Laws 9 and 20, for the figures of --without.
+func TestLawAttacks(t *testing.T) {
+	later := attacked(func(d *story.Decision) { d.Time++ })
+	testTiered(t, Attacks(), mutant{later, "misplaced deciding step"})
+}
