@@ -198,7 +198,7 @@ func (g *Graph) part(explained, shown []bool) *Graph {
 func (g *Graph) isShort(goal *Node) bool {
 	for _, ch := range goal.Children {
 		switch g.Node(ch).Kind {
-		case Given, Crashed, NoRule, Unchosen:
+		case Given, Crashed, NoRule, Unchosen, Event:
 		default:
 			return false
 		}

@@ -1,6 +1,7 @@
 package provenance
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -74,7 +75,7 @@ func matches(pattern, args []datalog.Value) bool {
 }
 
 // ParseGoal parses a goal such as log("b", "hello")@4. The time defaults to EOT, and _ matches any
-// value. Arguments can be named, as in a premise.
+// value. Arguments can be named, as in a premise. If eot is 0, the time has no limit and defaults to 0.
 func ParseGoal(p *datalog.Program, eot int, text string) (Goal, error) {
 	s := &goalScanner{text}
 	g, err := s.goal(p, eot)
@@ -89,7 +90,7 @@ type goalScanner struct{ rest string }
 func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
 	name := s.word()
 	if name == "" {
-		return Goal{}, fmt.Errorf(`expected a tuple such as log("b", 1)@%d`, eot)
+		return Goal{}, fmt.Errorf(`expected a tuple such as log("b", 1)@%d`, max(eot, 1))
 	}
 	relation, ok := p.Lookup(name)
 	if !ok {
@@ -114,7 +115,11 @@ func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
 	time := eot
 	if s.token("@") {
 		word := s.word()
-		if time, err = strconv.Atoi(word); err != nil {
+		time, err = strconv.Atoi(word)
+		if eot == 0 && (err != nil || time < 1) {
+			return Goal{}, errors.New("expected a time of 1 or more after @")
+		}
+		if err != nil {
 			return Goal{}, fmt.Errorf("expected a time from 1 to %d after @", eot)
 		}
 	}
@@ -122,7 +127,7 @@ func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
 	if s.rest != "" {
 		return Goal{}, fmt.Errorf("unexpected %q after the tuple", s.rest)
 	}
-	if time < 1 || time > eot {
+	if eot != 0 && (time < 1 || time > eot) {
 		return Goal{}, fmt.Errorf("time must be between 1 and %d, got %d", eot, time)
 	}
 	return goalOf(relation, time, args), nil

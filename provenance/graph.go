@@ -71,12 +71,16 @@ const (
 	Up
 	// Unchosen is an optional input that does not occur.
 	Unchosen
+
+	// Event is a reason that only an asynchronous execution has, such as a pending message or an edit.
+	// Text describes it, and Fault is the corresponding fault of a run, if any. [Explain] creates none.
+	Event
 )
 
 var kindNames = [...]string{
 	"holds", "missing", "fired", "grouped", "given", "crashed", "arrived", "blocked", "regrouped", "lost",
 	"no-node", "false", "undefined", "unmatched", "not-yet", "no-rule", "stated", "cut",
-	"other-time", "down", "up", "unchosen",
+	"other-time", "down", "up", "unchosen", "event",
 }
 
 // String returns the kind's name.
@@ -109,7 +113,7 @@ type Node struct {
 	// second fault. The zero Fault means none.
 	Fault, Also failure.Fault
 	// Text is the failing expression of a False, Undefined or Unmatched node, with values for
-	// variables.
+	// variables, or the description of an Event.
 	Text string
 	// Possible marks a Missing or Blocked node that holds or fires in some admissible scenario. It
 	// is set only if the graph was built with an [eval.Space].

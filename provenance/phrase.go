@@ -67,7 +67,7 @@ func (t *textWriter) short(goals family, ways []family) (reason string, ok bool)
 		return "", false
 	}
 	switch t.graph.Node(ways[0][0]).Kind {
-	case Given, Crashed, NoRule, Unchosen, Down:
+	case Given, Crashed, NoRule, Unchosen, Down, Event:
 		return ": " + t.leaf(ways[0]), true
 	}
 	return "", false
@@ -153,6 +153,11 @@ func (t *textWriter) leaf(ids family) string {
 			by = "to " + describeFault(n.Fault)
 		}
 		return t.cross() + t.messages(ids, "is lost "+by, "are lost "+by)
+	case Event:
+		if n.Fault == (failure.Fault{}) {
+			return n.Text
+		}
+		return t.cross() + n.Text
 	case NoNode:
 		return t.cross() + fmt.Sprintf("a message from %s to %s never arrives: sender or receiver is not a node", show(n.From), show(n.To))
 	case False:

@@ -2,13 +2,13 @@ package dedalus
 
 import (
 	"fmt"
-	"math"
 	"slices"
 
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/node"
+	"molly/provenance"
 )
 
 // No node evaluates the rules of pre, post, never and their helpers. The invariant checker applies
@@ -35,8 +35,8 @@ func (h *History) derives(r datalog.RelID) (global, local bool) {
 func (h *History) observer() int { return len(h.names) - 1 }
 
 // askObserver explains a tuple or pattern that the observer derives.
-func (h *History) askObserver(w *node.World, goal datalog.Fact) (*Explanation, error) {
-	t := h.target
+func (h *History) askObserver(goal datalog.Fact) (*provenance.Graph, error) {
+	t, w := h.target, h.world
 	events, time := observedAt(w, t, goal)
 	system := *w.System
 	system.Oracle = nil
@@ -58,8 +58,11 @@ func (h *History) askObserver(w *node.World, goal datalog.Fact) (*Explanation, e
 	} else if time > latest {
 		return nil, fmt.Errorf("no node has reached time %d", time)
 	}
+	if goal.Time != 0 {
+		checker.faults = h.faults // as in a run, crash and outage hold at all times
+	}
 	n := h.observer()
-	h.observedEvents = len(events)
+	h.steps[n], h.observedEvents = nil, len(events)
 	err := checker.evaluate(then, time, t.absolute, func(at int, done *eval.Step) {
 		facts := append(done.Facts(), t.faultFacts(checker.faults)...)
 		h.steps[n] = append(h.steps[n], &step{node: n, event: -1, begins: eval.State{Time: at}, facts: facts, fired: done.Firings()})
@@ -67,33 +70,35 @@ func (h *History) askObserver(w *node.World, goal datalog.Fact) (*Explanation, e
 	if err != nil {
 		return nil, err
 	}
-	return h.explain(w, n, time, goal)
+	return h.explain(n, time, goal)
 }
 
 // observedAt returns the events after which a goal is observed, and its time, or 0 for the latest.
 // The tuple of the execution's violation is observed when it was reported, and a tuple with a time
-// before any node passes that time.
+// after the last step before any node passes that time.
 func observedAt(w *node.World, t *target, goal datalog.Fact) ([]*node.Event, int) {
-	timed := goal.Time != math.MaxInt32
+	timed := goal.Time != 0
 	reported := w.Violation() != nil && goal.Relation == t.program.Never && !slices.Contains(goal.Args, datalog.Value{}) &&
 		w.Violation().Fingerprint == Fingerprint(t.program, goal)
 	system := *w.System
 	system.Oracle = nil
 	again := node.NewWorld(&system)
 	defer again.Close()
+	stepped := 0 // the number of events up to the last step
 	for i, e := range w.Events() {
 		if _, err := again.Do(e.Action); err != nil || e.Kind != node.Fire {
 			continue // the caller's replay reports an error
 		}
 		switch time := Of(again, e.Node).Time(); {
 		case timed && time > goal.Time:
-			return w.Events()[:i], goal.Time
+			return w.Events()[:stepped], goal.Time
 		case !timed && reported && e.Violation == w.Violation():
 			return w.Events()[:i+1], time
 		}
+		stepped = i + 1
 	}
 	if timed {
-		return w.Events(), goal.Time
+		return w.Events()[:stepped], goal.Time
 	}
 	return w.Events(), 0
 }
@@ -136,20 +141,20 @@ func (x *explainer) sources(s *step, f datalog.Fact) (list []*step) {
 }
 
 // absentAtNodes explains why no node supplies a pattern to the observer's step s.
-func (x *explainer) absentAtNodes(w *node.World, s *step, f datalog.Fact) (reasons []int) {
+func (x *explainer) absentAtNodes(s *step, f datalog.Fact) (reasons []provenance.NodeID) {
 	for _, source := range x.sources(s, f) {
 		name := x.names[source.node]
 		located := datalog.Fact{Relation: f.Relation, Args: slices.Clone(f.Args)}
 		located.Args[0] = datalog.String(name)
 		if !slices.ContainsFunc(source.facts, func(g datalog.Fact) bool { return matches(located, g) }) {
-			reasons = append(reasons, x.missing(w, source, located))
+			reasons = append(reasons, x.missing(source, located))
 			continue
 		}
-		text := fmt.Sprintf("%s held at time %d, but %s has crashed since", x.tuple(located), source.begins.Time, name)
-		reasons = append(reasons, x.add(Reason{Kind: NoStep, Node: name, Event: -1, Text: text}))
+		fault, _ := x.outage(source.node, source.begins.Time+1)
+		reasons = append(reasons, x.event(fault, "%s held at time %d, but %s has crashed since", x.tuple(located), source.begins.Time, name))
 	}
 	if len(reasons) == 0 {
-		reasons = append(reasons, x.add(Reason{Kind: NoStep, Event: -1, Text: "no node that could hold " + x.tuple(f) + " has taken a step"}))
+		reasons = append(reasons, x.event(noFault, "no node that could hold %s has taken a step", x.tuple(f)))
 	}
 	return reasons
 }

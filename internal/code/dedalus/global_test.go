@@ -14,7 +14,7 @@ import (
 
 // The tuple that a violation names is explained, and the explanation agrees with the invariant checker.
 func TestViolationsAreExplained(t *testing.T) {
-	explained := map[dedalus.Kind]int{}
+	explained := map[bool]int{} // by whether the tuple holds
 	for i, proto := range bundled.Bounded() {
 		p, err := molly.Load(t.Context(), proto.Name)
 		if err != nil {
@@ -41,26 +41,15 @@ func TestViolationsAreExplained(t *testing.T) {
 				continue
 			}
 			tuple, missing := strings.CutPrefix(w.Violation().Fingerprint, "no ")
-			x, err := dedalus.Ask(w, tuple)
-			if err != nil {
-				t.Fatalf("%s: %v", proto.Name, err)
+			g, holds := ask(t, historyOf(t, w), tuple)
+			if holds == missing {
+				t.Errorf("%s: the violation is %q, but the explanation is\n%s", proto.Name, w.Violation().Text, brief(g))
 			}
-			root := x.Reasons[0]
-			if (root.Kind == dedalus.Missing) != missing || len(root.Children) == 0 {
-				t.Errorf("%s: the violation is %q, but the explanation is %+v", proto.Name, w.Violation().Text, root)
-			}
-			explained[root.Kind]++
-			if !missing {
-				grounded(t, proto.Name, w, x)
-			}
-			for _, r := range x.Reasons {
-				if strings.Contains(r.Text, "state was replaced") {
-					t.Errorf("%s: all premises hold of %s", proto.Name, r.Rule)
-				}
-			}
+			explained[holds]++
+			grounded(t, proto.Name, w, g)
 		}
 	}
-	if explained[dedalus.Holds] == 0 || explained[dedalus.Missing] == 0 {
+	if explained[true] == 0 || explained[false] == 0 {
 		t.Errorf("explained %v, want tuples of both never and post", explained)
 	}
 	t.Log(explained)

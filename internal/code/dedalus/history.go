@@ -9,6 +9,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/failure"
 	"molly/node"
 	"molly/provenance"
 )
@@ -16,11 +17,15 @@ import (
 // History records the inputs of each step of each node, for explanations. It is built by replaying
 // the execution, so normal runs need not store them.
 type History struct {
-	target *target
-	names  []string // of the nodes, and "" for the observer
-	events []*node.Event
-	steps  [][]*step // by node, in the order of their local times
-	sent   map[node.ID]*sending
+	target  *target
+	world   *node.World
+	names   []string // of the nodes, and "" for the observer
+	events  []*node.Event
+	steps   [][]*step // by node, in the order of their local times
+	stops   [][]*step // by node: the first step that it missed after each crash, with its stable tuples
+	sent    map[node.ID]*sending
+	inbound [][]*sending     // by receiver, in the order of their creation
+	faults  failure.Scenario // the crashes and outages
 
 	observed       []bool // see [datalog.Program.Observed]
 	observedEvents int    // the number of events that precede the observer's last step
@@ -31,7 +36,8 @@ type step struct {
 	node   int
 	event  int // the index of its tick event
 	begins eval.State
-	silent bool // the node has crashed in the sense of [Silence]
+	silent int  // the time of the node's crash in the sense of [Silence], or 0
+	down   bool // the node missed the step, and event is its crash
 	inbox  []entry
 	facts  []datalog.Fact // computed on demand
 	fired  []eval.StepFiring
@@ -49,9 +55,11 @@ type sending struct {
 	item      *node.Item
 	by        *step // nil for a duplicated or edited message
 	from      node.ID
+	created   int   // the index of the event that created it
 	delivered *step // the step that consumed it or will
 	event     int   // the index of its delivery or drop; -1 if pending
 	dropped   bool
+	missed    int // if it was dropped while its receiver was down: the receiver's next time
 }
 
 // NewHistory builds the history of a world whose system comes from this package.
@@ -65,20 +73,22 @@ func NewHistory(w *node.World) (*History, error) {
 	}
 	names := append(slices.Clip(w.System.Nodes), "")
 	h := &History{
-		target: first.target, names: names, events: w.Events(), steps: make([][]*step, len(names)), sent: map[node.ID]*sending{},
-		observed: first.target.program.Observed(),
+		target: first.target, world: w, names: names, events: w.Events(), observed: first.target.program.Observed(),
+		steps: make([][]*step, len(names)), stops: make([][]*step, len(names)),
+		sent: map[node.ID]*sending{}, inbound: make([][]*sending, len(names)),
 	}
 	system := *w.System
 	system.Oracle = nil
 	again := node.NewWorld(&system)
 	defer again.Close()
+	checker := &oracle{target: h.target, downSince: map[string]int{}}
 	waiting := make([][]entry, len(h.names)) // by node: its inbox
 	for _, e := range h.events {
 		var s *step
 		switch e.Kind {
 		case node.Fire:
 			n := Of(again, e.Node)
-			s = &step{node: e.Node, event: e.Index, begins: n.next, silent: n.Silenced(), inbox: waiting[e.Node]}
+			s = &step{node: e.Node, event: e.Index, begins: n.next, silent: n.silent, inbox: waiting[e.Node]}
 			for _, x := range s.inbox {
 				h.sent[x.item.ID].delivered = s
 			}
@@ -89,15 +99,21 @@ func NewHistory(w *node.World) (*History, error) {
 		if _, err := again.Do(e.Action); err != nil {
 			return nil, fmt.Errorf("cannot replay event %d: %w", e.Index, err)
 		}
+		checker.note(again, e)
+		if e.Kind == node.Crash || e.Broken != nil {
+			n := Of(again, e.Node)
+			h.stops[e.Node] = append(h.stops[e.Node], &step{node: e.Node, event: e.Index, begins: n.next, down: true, facts: n.durable()})
+		}
 		if s != nil && Of(again, e.Node).next.Time == s.begins.Time+1 {
 			h.steps[e.Node] = append(h.steps[e.Node], s)
 		}
 		for _, it := range e.Sent {
-			x := &sending{item: it, by: s, event: -1}
+			x := &sending{item: it, by: s, created: e.Index, event: -1}
 			if e.Item != nil && s == nil {
 				x.from = e.Item.ID
 			}
 			h.sent[it.ID] = x
+			h.inbound[it.To] = append(h.inbound[it.To], x)
 		}
 		switch e.Kind {
 		case node.Deliver:
@@ -107,7 +123,11 @@ func NewHistory(w *node.World) (*History, error) {
 			}
 			h.sent[e.Item.ID].event = e.Index
 		case node.Drop:
-			h.sent[e.Item.ID].event, h.sent[e.Item.ID].dropped = e.Index, true
+			x := h.sent[e.Item.ID]
+			x.event, x.dropped = e.Index, true
+			if again.Status(e.Item.To) == node.Down {
+				x.missed = Of(again, e.Item.To).next.Time
+			}
 		case node.SetState:
 			for _, m := range Of(again, e.Node).inbox {
 				it := &node.Item{ID: e.ID, From: e.Node, To: e.Node, Type: h.target.messageType(m.Relation)}
@@ -118,21 +138,73 @@ func NewHistory(w *node.World) (*History, error) {
 			}
 		}
 	}
+	h.faults = checker.faults
 	return h, nil
 }
 
-// at returns the step of a node at a local time, or nil.
+// search returns the position of a local time among the steps of a node.
+func (h *History) search(n, time int) (i int, found bool) {
+	return slices.BinarySearchFunc(h.steps[n], time, func(s *step, t int) int { return s.begins.Time - t })
+}
+
+// at returns the step of a node at a local time, or nil. If the node was down, the step has only its
+// stable tuples.
 func (h *History) at(n, time int) *step {
-	i, ok := slices.BinarySearchFunc(h.steps[n], time, func(s *step, t int) int { return s.begins.Time - t })
-	if !ok {
+	if i, found := h.search(n, time); found {
+		return h.steps[n][i]
+	}
+	if _, down := h.outage(n, time); !down {
 		return nil
 	}
-	return h.steps[n][i]
+	for _, stop := range slices.Backward(h.stops[n]) {
+		if stop.begins.Time <= time {
+			missed := *stop
+			missed.begins = postponed(stop.begins, time)
+			return &missed
+		}
+	}
+	return nil
+}
+
+// before returns the node's previous step, or nil.
+func (h *History) before(s *step) *step {
+	if i, _ := h.search(s.node, s.begins.Time); i > 0 {
+		return h.steps[s.node][i-1]
+	}
+	return nil
+}
+
+// outage returns the fault that keeps a node down at a local time. It is a crash if the node has not restarted.
+func (h *History) outage(n, time int) (_ failure.Fault, down bool) {
+	name := h.names[n]
+	if f, down := h.faults.OutageAt(name, time); down {
+		return f, true
+	}
+	if n == h.observer() || h.world.Status(n) != node.Down {
+		return failure.Fault{}, false
+	}
+	if since := Of(h.world, n).next.Time; since <= time {
+		return failure.CrashAt(name, since), true
+	}
+	return failure.Fault{}, false
+}
+
+// original follows a duplicated or edited message back to the one that a step sent. It returns nil if there is none.
+func (h *History) original(m *sending) *sending {
+	seen := map[node.ID]bool{}
+	for m != nil && m.by == nil && !seen[m.item.ID] {
+		seen[m.item.ID] = true
+		m = h.sent[m.from]
+	}
+	if m == nil || m.by == nil {
+		return nil
+	}
+	return m
 }
 
 // open computes a step's facts and firings.
 func (h *History) open(s *step) error {
-	if s.facts != nil || s.node == h.observer() {
+	if s.facts != nil || s.down || s.node == h.observer() {
 		return nil
 	}
 	return h.target.with(func(stepper *eval.Stepper) error {
@@ -157,6 +229,15 @@ func (s *step) has(f datalog.Fact) bool {
 // same reports whether two facts have the same relation and tuple.
 func same(f, g datalog.Fact) bool {
 	return f.Relation == g.Relation && datalog.CompareTuples(f.Args, g.Args) == 0
+}
+
+// Firing is a rule that fired in a step.
+type Firing struct {
+	Rule     string   `json:"rule"`
+	Place    string   `json:"place"`
+	Head     string   `json:"head"`
+	Premises []string `json:"premises"`
+	Then     string   `json:"then"` // when the head holds: now, next, or where it is sent
 }
 
 // Firings are the rules that fired in a node's step at a local time.
@@ -191,21 +272,4 @@ func (h *History) Firings(n, time int) ([]Firing, error) {
 func (h *History) tuple(f datalog.Fact) string {
 	subject, predicate := provenance.Phrase(h.target.program, f, true)
 	return strings.TrimSpace(subject + " " + predicate)
-}
-
-// claim returns the tuple to show for a fact, and the statement that it holds or does not.
-func (h *History) claim(f datalog.Fact, holds bool) (tuple, text string) {
-	tuple, predicate := provenance.Phrase(h.target.program, f, holds)
-	switch {
-	case predicate != "":
-		return tuple, tuple + " " + predicate
-	case holds:
-		return tuple, tuple + " holds"
-	}
-	return tuple, "no " + tuple
-}
-
-// reasonKey identifies the explanation of a tuple or pattern at a step.
-func reasonKey(kind Kind, s *step, f datalog.Fact) string {
-	return fmt.Sprint(kind, s.event, s.begins.Time, f.Relation, datalog.FormatArgs(f.Args))
 }

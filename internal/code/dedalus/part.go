@@ -47,10 +47,13 @@ func (t *target) carries(header, part eval.Message) bool {
 // contains reports whether a message has a tuple that matches a pattern, as its body or as a part.
 func (t *target) contains(it *node.Item, pattern datalog.Fact) bool {
 	body, ok := it.Body.(Tuple)
-	has := func(relation string, args []datalog.Value) bool {
-		return relation == t.messageType(pattern.Relation) && matches(pattern, datalog.Fact{Relation: pattern.Relation, Args: args})
+	has := func(relation string, args, envelope []datalog.Value) bool {
+		tuple := datalog.Fact{Relation: pattern.Relation, Args: slices.Concat(args, envelope)}
+		known := pattern // an edited message has no envelope
+		known.Args = pattern.Args[:min(len(pattern.Args), len(tuple.Args))]
+		return relation == t.messageType(pattern.Relation) && matches(known, tuple)
 	}
-	return ok && (has(it.Type, body.Args) || slices.ContainsFunc(body.parts, func(part eval.Message) bool {
-		return has(t.messageType(part.Relation), part.Args)
+	return ok && (has(it.Type, body.Args, body.envelope) || slices.ContainsFunc(body.parts, func(part eval.Message) bool {
+		return has(t.messageType(part.Relation), part.Args, part.Envelope)
 	}))
 }

@@ -21,8 +21,8 @@ func TestExplainParts(t *testing.T) {
 		t.Fatal(found)
 	}
 	for want, sc := range map[string]failure.Scenario{
-		"a message from a arrived":              nil,
-		"a matching message from a was dropped": {failure.Omit("a", "b", 1)},
+		"from a to b, sent at 1, arrived":     nil,
+		"from a to b, sent at 1, was dropped": {failure.Omit("a", "b", 1)},
 	} {
 		s, err := dedalus.System("parts", p.Datalog(), []string{"a", "b"}, dedalus.Options{Until: 2})
 		if err != nil {

@@ -1,9 +1,11 @@
 package dedalus_test
 
 import (
-	"bytes"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -15,7 +17,37 @@ import (
 	"molly/internal/dev/bundled"
 	"molly/internal/dev/volume"
 	"molly/node"
+	"molly/provenance"
 )
+
+// explanation returns the text that explains a tuple.
+func explanation(t *testing.T, w *node.World, tuple string) string {
+	t.Helper()
+	var text strings.Builder
+	if err := dedalus.Explain(w, tuple, &text); err != nil {
+		t.Fatalf("%s: %v", tuple, err)
+	}
+	return text.String()
+}
+
+func historyOf(t *testing.T, w *node.World) *dedalus.History {
+	t.Helper()
+	h, err := dedalus.NewHistory(w)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return h
+}
+
+// ask returns the graph that explains a tuple, and whether the tuple holds.
+func ask(t *testing.T, h *dedalus.History, tuple string) (_ *provenance.Graph, holds bool) {
+	t.Helper()
+	g, err := h.Ask(tuple)
+	if err != nil {
+		t.Fatalf("%s: %v", tuple, err)
+	}
+	return g, g.Node(g.Roots[0]).Kind == provenance.Holds
+}
 
 // A small execution has the expected explanations.
 func TestAsk(t *testing.T) {
@@ -47,49 +79,43 @@ func TestAsk(t *testing.T) {
 	fire(1)
 	fire(1)
 	fire(2)
-	for ask, want := range map[string][]string{
-		`log("b", "hello")`:   {`log("b", "hello") holds at time 2`, "log(N, P)@next :- log(N, P)", `log("b", "hello") holds at time 1`, "a message from a arrived in event 4", "bcast(", "a fact of the program"},
-		`log("b", "hello")@1`: {"a message from a arrived"},
-		`log("c", "hello")`:   {`no log("c", "hello") at time 1`, "a matching message from a is pending", `no bcast("c", "hello")`},
-		`post("b", "hello")`:  {`post("b", "hello") holds at time 2`, "a message from a arrived in event 4"},
+	for tuple, want := range map[string][]string{
+		`log("b", "hello")`: {
+			`log("b", "hello")@2 holds, persisted since 1 by log(N, P)@next :- log(N, P)`,
+			"the message from a to b, sent at 1, arrived in event 4", `bcast("a", "hello")@1 holds: a fact of the program`,
+		},
+		`log("b", "hello")@1`: {"arrived in event 4"},
+		`log("c", "hello")`:   {`log("c", "hello")@1 does not hold`, "the message from a to c, sent at 1, is pending", `bcast("c", "hello")@1 does not hold`},
+		`post("b", "hello")`:  {`post("b", "hello")@2 holds`, "arrived in event 4"},
 		`log("c", _)@7`:       {"c took no step at time 7; its next step is at time 2"},
 	} {
-		x, err := dedalus.Ask(w, ask)
-		if err != nil {
-			t.Errorf("%s: %v", ask, err)
-			continue
-		}
-		var text bytes.Buffer
-		if err := x.Write(&text); err != nil {
-			t.Fatal(err)
-		}
+		text := explanation(t, w, tuple)
 		for _, part := range want {
-			if !strings.Contains(text.String(), part) {
-				t.Errorf("%s: no %q in\n%s", ask, part, text.String())
+			if !strings.Contains(text, part) {
+				t.Errorf("%s: no %q in\n%s", tuple, part, text)
 			}
 		}
 	}
 	do(node.Action{Kind: node.Drop, Item: sent[1].ID})
-	for ask, want := range map[string]string{
+	for tuple, want := range map[string]string{
 		`log("c", "hello")`:  "was dropped in event 8",
-		`bcast("c", _)`:      "no rule derives it",
+		`bcast("c", _)`:      "no rule derives bcast",
 		`nothing("c")`:       "nothing",
 		`post("c", "hello")`: "was dropped in event 8",
 		`log("z", "hello")`:  "has no location",
+		`log("c")`:           `for example, log("a", _)` + "\n",
+		`log("c", _)@0`:      "expected a time of 1 or more after @",
 	} {
-		x, err := dedalus.Ask(w, ask)
-		var text bytes.Buffer
-		if err == nil {
-			err = x.Write(&text)
-		}
-		if got := text.String() + fmt.Sprint(err); !strings.Contains(got, want) {
-			t.Errorf("%s: no %q in\n%s", ask, want, got)
+		var text strings.Builder
+		err := dedalus.Explain(w, tuple, &text)
+		if got := text.String() + fmt.Sprintln(err); !strings.Contains(got, want) {
+			t.Errorf("%s: no %q in\n%s", tuple, want, got)
 		}
 	}
 }
 
-// Every tuple of a random execution is explained down to true leaves. The explanation of an absent
-// tuple names only messages that were not received in that step.
+// Every tuple of a random execution is explained down to true leaves. So is the absence of the same
+// tuple at the other nodes.
 func TestExplanationsAreComplete(t *testing.T) {
 	explained, missed := 0, 0
 	for i, proto := range volume.Sample(8, bundled.Bounded()) {
@@ -113,100 +139,94 @@ func TestExplanationsAreComplete(t *testing.T) {
 		}
 		r := rand.New(rand.NewPCG(uint64(i), 5))
 		fuzz.Plan{Events: 60, Timer: 0.7, Drop: 0.1, Duplicate: 0.05, Crash: 0.02, Restart: 0.2}.Run(w, r)
-		h, err := dedalus.NewHistory(w)
-		if err != nil {
-			t.Fatal(err)
-		}
-		observed := eval.Observed(q.Datalog().GhostsAsStable())
+		h, program := historyOf(t, w), q.Datalog().WithoutLinearizables().WithoutTransients().WithoutPartChecks().GhostsAsStable()
+		observed := eval.Observed(program)
 		all := map[string]datalog.Fact{}
 		for n := range s.Nodes {
 			for _, f := range dedalus.Of(w, n).Holds() {
+				if program.Relations[f.Relation].Purpose == datalog.RoleHelper {
+					continue // a query cannot name a node's copy of a role
+				}
 				all[fmt.Sprint(f.Relation, f.Args[1:])] = f
 				if w.Status(n) != node.Up {
 					continue
 				}
-				x, err := h.Why(n, f.Time, f)
-				if err != nil {
-					t.Fatalf("%s: %v", proto.Name, err)
+				g, holds := ask(t, h, program.FormatFact(f))
+				if !holds {
+					t.Fatalf("%s: %s holds, but the explanation is\n%s", proto.Name, program.FormatFact(f), brief(g))
 				}
 				explained++
-				grounded(t, proto.Name, w, x)
+				grounded(t, proto.Name, w, g)
 			}
 		}
 		for _, f := range all { // the same tuple at another node
 			for n, name := range s.Nodes {
-				time := dedalus.Of(w, n).Time()
-				if w.Status(n) != node.Up || time < 1 || observed[f.Relation] {
+				if w.Status(n) != node.Up || dedalus.Of(w, n).Time() < 1 || observed[f.Relation] {
 					continue
 				}
-				g := f
-				g.Args = append([]datalog.Value{datalog.String(name)}, f.Args[1:]...)
-				x, err := h.WhyNot(w, n, time, g)
-				if err != nil {
-					continue // it holds there
-				}
-				missed++
-				for _, reason := range x.Reasons {
-					if (reason.Kind == dedalus.Missing || reason.Kind == dedalus.Blocked) && len(reason.Children) == 0 && !strings.Contains(reason.Text, "restarted") && !strings.Contains(reason.Text, "aggregate") {
-						t.Errorf("%s: %s is not explained (%s)", proto.Name, reason.Text, reason.Rule)
-					}
-					if strings.Contains(reason.Text, "aggregate") && !strings.Contains(reason.Rule, "<") {
-						t.Errorf("%s: all premises hold of a rule without an aggregate: %s", proto.Name, reason.Rule)
-					}
-					if reason.Kind == dedalus.Pending {
-						if _, ok := w.Lookup(reason.Item); !ok {
-							t.Errorf("%s: %s is not pending", proto.Name, reason.Item)
-						}
-					}
-					if reason.Kind == dedalus.Dropped && w.Events()[reason.Event].Kind != node.Drop {
-						t.Errorf("%s: event %d drops nothing", proto.Name, reason.Event)
-					}
+				f.Args, f.Time = append([]datalog.Value{datalog.String(name)}, f.Args[1:]...), 0
+				if g, holds := ask(t, h, program.FormatFact(f)); !holds {
+					missed++
+					grounded(t, proto.Name, w, g)
 				}
 			}
 		}
 	}
 	if want := volume.Tiered(50, 300, 300); explained < want || missed < want {
-		t.Errorf("Why explained %d tuples and WhyNot %d, want at least %d each", explained, missed, want)
+		t.Errorf("explained %d tuples and %d missing ones, want at least %d each", explained, missed, want)
 	}
 	t.Logf("%d tuples explained, %d missing ones", explained, missed)
 }
 
-// grounded checks that every tuple of an explanation has a derivation from leaves, and that its
-// messages were delivered.
-func grounded(t *testing.T, name string, w *node.World, x *dedalus.Explanation) {
+func brief(g *provenance.Graph) string {
+	text, _ := g.Reason().Brief(30, provenance.TextOptions{}, nil)
+	return text
+}
+
+var citedEvent = regexp.MustCompile(`from (\S+) to ([^\s,]+).* (arrived|dropped) in event (\d+)`)
+
+// grounded checks that the root of an explanation has a derivation from leaves, that every absence has a
+// reason, and that the events that it cites are in the execution.
+func grounded(t *testing.T, name string, w *node.World, g *provenance.Graph) {
 	t.Helper()
-	solid := make([]bool, len(x.Reasons))
+	solid := make([]bool, len(g.Nodes))
+	isSolid := func(id provenance.NodeID) bool { return solid[id] }
 	for again := true; again; {
 		again = false
-		for i, r := range x.Reasons {
-			ok := false
-			switch r.Kind {
-			case dedalus.Holds: // any derivation
-				for _, c := range r.Children {
-					ok = ok || solid[c]
-				}
-			case dedalus.Fired, dedalus.Arrived: // all premises
-				ok = true
-				for _, c := range r.Children {
-					ok = ok && solid[c]
-				}
-			default:
-				ok = true
+		for i, n := range slices.Backward(g.Nodes) {
+			ok := true
+			switch n.Kind {
+			case provenance.Holds: // any derivation
+				ok = n.Elided || slices.ContainsFunc(n.Children, isSolid)
+			case provenance.Fired, provenance.Grouped: // all premises
+				ok = !slices.ContainsFunc(n.Children, func(id provenance.NodeID) bool { return !solid[id] })
 			}
 			if ok && !solid[i] {
 				solid[i], again = true, true
 			}
 		}
 	}
-	if !solid[0] {
-		var text bytes.Buffer
-		_ = x.Write(&text)
-		t.Errorf("%s: %s has no ground:\n%s", name, x.Reasons[0].Text, text.String())
+	text := brief(g)
+	if !solid[g.Roots[0]] {
+		t.Errorf("%s: the explanation has no ground:\n%s", name, text)
 	}
-	for _, r := range x.Reasons {
-		if r.Kind == dedalus.Arrived {
-			if e := w.Events()[r.Event]; e.Kind != node.Deliver || e.Item.ID != r.Item {
-				t.Errorf("%s: event %d does not deliver %v", name, r.Event, r.Item)
+	for _, n := range g.Nodes {
+		if (n.Kind == provenance.Missing || n.Kind == provenance.Blocked) && len(n.Children) == 0 && !n.Elided {
+			t.Errorf("%s: %+v is not explained in\n%s", name, n, text)
+		}
+		if strings.Contains(n.Text, "state was replaced") { // the executions have no edits
+			t.Errorf("%s: all premises of a blocked rule hold in\n%s", name, text)
+		}
+		if strings.Contains(n.Text, "is pending") && !slices.ContainsFunc(w.Pending(), func(it *node.Item) bool {
+			return !it.Timer && strings.Contains(n.Text, "from "+w.System.Nodes[it.From]+" to "+w.System.Nodes[it.To])
+		}) {
+			t.Errorf("%s: %s, but it is not", name, n.Text)
+		}
+		if cited := citedEvent.FindStringSubmatch(n.Text); cited != nil {
+			index, _ := strconv.Atoi(cited[4])
+			e, kind := w.Events()[index], map[string]node.Kind{"arrived": node.Deliver, "dropped": node.Drop}[cited[3]]
+			if e.Kind != kind || w.System.Nodes[e.Item.From] != cited[1] || w.System.Nodes[e.Item.To] != cited[2] {
+				t.Errorf("%s: %s, but the event is %+v", name, n.Text, e)
 			}
 		}
 	}

@@ -41,21 +41,23 @@ func TestWhyNotIgnoresPremiseOrder(t *testing.T) {
 		premises [3]string
 		want     string
 	}{
-		{[3]string{"notin acked(N, M)", "peer(N, M)", "ready(N)"}, `no ready("a") at time 1`},
-		{[3]string{"notin acked(N, M)", "peer(N, M)", `M == "b"`}, `acked("a", "b") holds at time 1`},
-		{[3]string{"K > 1", "size(N, K)", "peer(N, _)"}, "1 > 1 is false"},
+		{[3]string{"notin acked(N, M)", "peer(N, M)", "ready(N)"}, `missing ready("a")@1`},
+		{[3]string{"notin acked(N, M)", "peer(N, M)", `M == "b"`}, `holds acked("a", "b")@1`},
+		{[3]string{"K > 1", "size(N, K)", "peer(N, _)"}, "false 1 > 1"},
 	} {
 		for _, order := range [][3]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}} {
 			body := c.premises[order[0]] + ", " + c.premises[order[1]] + ", " + c.premises[order[2]]
 			w := afterTicks(t, facts+"busy(N) :- "+body+"; out(N)@next :- busy(N);", 1)
-			x, err := dedalus.Ask(w, `busy("a")`)
-			if err != nil {
-				t.Fatal(err)
-			}
+			g, _ := ask(t, historyOf(t, w), `busy("a")`)
 			var blamed []string
-			for _, rule := range x.Reasons[0].Children {
-				for _, premise := range x.Reasons[rule].Children {
-					blamed = append(blamed, x.Reasons[premise].Text)
+			for _, rule := range g.Node(g.Roots[0]).Children {
+				for _, premise := range g.Node(rule).Children {
+					n := g.Node(premise)
+					text := n.Text
+					if n.IsGoal() {
+						text = g.Program.FormatFact(n.Fact)
+					}
+					blamed = append(blamed, n.Kind.String()+" "+text)
 				}
 			}
 			if !slices.Equal(blamed, []string{c.want}) {
@@ -70,8 +72,8 @@ func TestExplanationsHideHelpers(t *testing.T) {
 		may take(N) :- used(N, _) up to 1 times;
 		used(N, K + 1)@next :- take(N), used(N, K);`, 2)
 	for tuple, want := range map[string]string{
-		`used("a", 1)`: `take("a") does not occur`,
-		`used("a", 0)`: `used("a", _) is not written for the next round`,
+		`used("a", 1)`: `take("a")@1 does not occur`,
+		`used("a", 0)`: `used("a", _)@1 is not written for the next round`,
 	} {
 		var text strings.Builder
 		if err := dedalus.Explain(w, tuple, &text); err != nil {
