@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"molly/node"
@@ -17,11 +18,16 @@ type result struct {
 	// state is the JSON state of the node after the step. It is nil if no node took the step, or if
 	// the world has moved on.
 	state json.RawMessage
+	// cleared has the types of the timers that the step cleared. The record has only their IDs.
+	cleared []string
 }
 
 // resultOf returns the result of an event of the current execution.
 func (x *Session) resultOf(e *node.Event) result {
 	r := result{record: trace.RecordOf(x.System.Nodes, e)}
+	for _, timer := range e.Gone {
+		r.cleared = append(r.cleared, timer.Type)
+	}
 	if e.Node < 0 || e.Index < len(x.World.Events())-1 {
 		return r
 	}
@@ -44,6 +50,9 @@ func (r result) compare(now result) *trace.Difference {
 	}
 	if r.state != nil && now.state != nil && !bytes.Equal(r.state, now.state) {
 		return differ("the state of "+is.Node, string(r.state), string(now.state))
+	}
+	if !slices.Equal(r.cleared, now.cleared) {
+		return differ("the timers cleared", strings.Join(r.cleared, ", "), strings.Join(now.cleared, ", "))
 	}
 	if d := was.Compare(is); d != nil {
 		return d

@@ -168,6 +168,7 @@ func (x *Session) follow(path []*State) error {
 	for _, s := range path {
 		e, err := x.World.Do(s.Action)
 		if err != nil {
+			err = x.withoutID(err, s.result.record)
 			x.unreached = path[len(path)-1]
 			return fmt.Errorf("cannot replay step %d: %w", s.Depth-1, err)
 		}
@@ -177,6 +178,19 @@ func (x *Session) follow(path []*State) error {
 		}
 	}
 	return nil
+}
+
+// withoutID replaces the error of a recorded step whose message or timer is not pending. The world can
+// name that only by its ID, which a user does not know.
+func (x *Session) withoutID(err error, r trace.Record) error {
+	if _, pending := x.World.Lookup(r.Item); r.Item == 0 || pending {
+		return err
+	}
+	receiver := cmp.Or(r.To, r.Node)
+	if r.Do == node.Fire {
+		return fmt.Errorf("the timer %s of %s is not set", r.Type, receiver)
+	}
+	return fmt.Errorf("the message %s from %s to %s is not pending", r.Type, r.From, receiver)
 }
 
 // Save returns the current path as a trace.
@@ -202,7 +216,7 @@ func (x *Session) Open(t *trace.Trace) error {
 	for i, a := range actions {
 		e, err := x.Do(a)
 		if err != nil {
-			return &trace.Difference{N: i, What: err.Error()}
+			return &trace.Difference{N: i, What: x.withoutID(err, t.Records[i]).Error()}
 		}
 		inSetup = inSetup && i < len(x.System.Setup) && a.Kind == x.System.Setup[i].Kind
 		if inSetup {

@@ -1,6 +1,7 @@
 package debug
 
 import (
+	"bytes"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -97,7 +98,7 @@ func TestFixedHandler(t *testing.T) {
 	p.Expect(`[$("message").innerText, view.nodes[1].state.version]`, "1 message delivered,2")
 	p.click("#filter")
 	p.Do(chromedp.SendKeys("#filter", "<b>привет"))
-	p.Wait(`document.querySelectorAll("#tree .step").length === 1`)
+	p.Wait(`document.querySelectorAll("#tree .step:not(.other)").length === 1`)
 	p.Picture("restarted")
 
 	// A syntax error ends the replay early, but does not lose the path.
@@ -144,10 +145,19 @@ func TestForwardSurvivesAReload(t *testing.T) {
 	p.Expect(`view.current`, older)
 }
 
-// In a spec's run, a crashed node is marked, and Why explains the tuple that the banner names.
-func TestRunOfASpec(t *testing.T) {
-	p := laptop(t, func() string {
-		program, err := molly.Load(t.Context(), "delivery/retry")
+func saveTrace(file string, t *trace.Trace) error {
+	var text bytes.Buffer
+	if err := t.Write(&text); err != nil {
+		return err
+	}
+	return os.WriteFile(file, text.Bytes(), 0o666)
+}
+
+// runOfSpec opens the trace of a bundled protocol under some faults.
+func runOfSpec(t *testing.T, name string, faults ...failure.Fault) *tab {
+	t.Helper()
+	return laptop(t, func() string {
+		program, err := molly.Load(t.Context(), name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -164,22 +174,26 @@ func TestRunOfASpec(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer w.Close()
-		faults := failure.NewScenario(failure.Omit("a", "b", 1), failure.CrashAt("a", 2))
-		if err := dedalus.Lockstep(w, q.Datalog(), q.Spec, faults); err != nil {
+		if err := dedalus.Lockstep(w, q.Datalog(), q.Spec, failure.NewScenario(faults...)); err != nil {
 			t.Fatal(err)
 		}
-		s := New(session.NewEmpty(system), Options{Title: "retry", Explain: dedalus.Explain, Rules: dedalus.LastRules})
+		s := New(session.NewEmpty(system), Options{Title: name, Explain: dedalus.Explain, Rules: dedalus.LastRules, Save: saveTrace})
 		if err := s.Open(trace.Of(w, trace.Header{})); err != nil {
 			t.Fatal(err)
 		}
 		return listen(t, s)
 	})
+}
+
+// In a spec's run, a crashed node is marked, and Why explains the tuple that the banner names.
+func TestRunOfASpec(t *testing.T) {
+	p := runOfSpec(t, "delivery/retry", failure.Omit("a", "b", 1), failure.CrashAt("a", 2))
 	p.Expect(`document.querySelector("#node-0.down h3").innerText.split(/\s+/)`, "a,crashed,Isolate,Rules")
 	p.click("#why")
 	p.Expect(`$("message").innerText.includes($("ask-text").value) && $("ask-text").value.startsWith("post(")`, "true")
 	p.click("#ask-ok")
-	p.Wait(`$("detail-body").innerText.includes("a matching message from a was dropped")`)
+	p.Wait(`$("detail-body").innerText.includes("from a to b, sent at 1, was dropped in step")`)
 	p.Picture("spec-run")
 	p.Run(`explain('post("c", "hello")')`)
-	p.Wait(`$("detail-body").innerText.includes("a message from a arrived")`)
+	p.Wait(`$("detail-body").innerText.includes("from a to c, sent at 1, arrived")`)
 }

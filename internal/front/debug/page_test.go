@@ -313,7 +313,7 @@ func TestLineageInThePage(t *testing.T) {
 	p.Do(chromedp.Click(`#node-1 [data-item="0"]`))
 	p.Wait(`document.querySelector('#node-1 .why')`)
 	p.Text(`[...document.querySelectorAll('#node-1 .why')].find(e => e.textContent.startsWith("log")).click()`)
-	p.Wait(`document.getElementById("detail-body").textContent.includes("a message from a arrived")`)
+	p.Wait(`document.getElementById("detail-body").textContent.includes("the message from a to b, sent at 1, arrived")`)
 	p.Expect(`$("detail").offsetWidth > 700 && $("detail-body").scrollWidth <= $("detail").offsetWidth`, "true")
 	p.Expect(`/arrived in step (\d+)/.exec($("detail-body").textContent)[1]`,
 		p.Text(`view.path.findIndex(s => s.kind === "deliver" && s.node === 1)`))
@@ -383,7 +383,7 @@ func TestKeysAlone(t *testing.T) {
 	p.Wait(`view.path.at(-1).kind === "fire"`)
 	// An error stays visible until the next action.
 	p.Text(`post("do", { kind: "deliver", item: "0000000000000001" })`)
-	p.Wait(`document.getElementById("message").textContent.includes("no message or timer")`)
+	p.Wait(`document.getElementById("message").textContent.includes("no longer pending")`)
 	p.Text(`refresh()`)
 	p.Wait(`document.getElementById("message").className === "bad"`)
 	p.keys("c")

@@ -125,6 +125,9 @@ func (s *Server) do(q request) (out response, err error) {
 			}
 		}
 	}
+	if _, pending := s.session.World.Lookup(q.Item); q.Item != 0 && !pending {
+		return out, errors.New("the message or timer is no longer pending")
+	}
 	if len(q.Body) > 0 && string(q.Body) != "null" {
 		var b bytes.Buffer
 		if err := json.Compact(&b, q.Body); err != nil {
@@ -295,7 +298,7 @@ func (s *Server) save(q request) (response, error) {
 		return response{}, err
 	}
 	if old := atomicfile.Stored(q.File); old != nil && old.Size() > 0 && !q.Replace {
-		return response{Error: q.File + " already exists: confirm again to replace it", Exists: true}, nil
+		return response{Error: q.File + " already exists", Exists: true}, nil
 	}
 	if err := s.options.Save(q.File, s.session.Save(s.options.Header)); err != nil {
 		return response{}, err
@@ -360,6 +363,19 @@ func (s *Server) setBreak(q request) (response, error) {
 	p, err := predicate.Parse(q.Condition, s.session.System.Nodes)
 	if err != nil {
 		return response{}, err
+	}
+	cache := p.NewCache()
+	cache.Eval(s.session.World, -1)
+	if mistake := cache.Mistake(); mistake != "" {
+		return response{}, errors.New(mistake)
+	}
+	// A field that resembles no other one may still appear in a later state.
+	coverage := node.NewCoverage()
+	coverage.Single = true
+	cache.Cover(coverage)
+	s.message = ""
+	if gaps := coverage.Gaps(); len(gaps) > 0 {
+		s.message = "the breakpoint is set, but so far " + strings.Join(gaps, "; ")
 	}
 	s.breaks = append(s.breaks, breakpoint{q.Condition, p})
 	return response{}, nil

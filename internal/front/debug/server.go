@@ -110,7 +110,7 @@ func (s *Server) Serve(ctx context.Context, l net.Listener, tell func(url string
 	tell("http://" + s.host + "/" + s.token + "/")
 	watching, stopWatching := context.WithCancel(ctx)
 	defer stopWatching()
-	go s.watchLogs(watching)
+	go s.watchProcesses(watching)
 	done := make(chan error, 1)
 	go func() { done <- server.Serve(l) }()
 	select {

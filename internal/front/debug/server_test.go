@@ -106,7 +106,7 @@ func TestOnlyItsOwnPage(t *testing.T) {
 		{"too much", "POST", url + "do", `{"type":"` + strings.Repeat("x", maxBody) + `"}`, nil, 200, "the body exceeds 16 MiB"},
 		{"no such node", "POST", url + "do", `{"kind":"crash","node":"z"}`, nil, 200, `unknown node \"z\"`},
 		{"no such state", "POST", url + "travel", `{"state":99}`, nil, 200, "unknown state 99"},
-		{"no such message", "POST", url + "do", `{"kind":"deliver","item":"0000000000000001"}`, nil, 200, "no message or timer"},
+		{"no such message", "POST", url + "do", `{"kind":"deliver","item":"0000000000000001"}`, nil, 200, "the message or timer is no longer pending"},
 		{"no condition", "POST", url + "until", `{"condition":"z.x == 1"}`, nil, 200, "unknown node"},
 		{"no lineage", "POST", url + "why", `{"tuple":"p(a)"}`, nil, 200, "has no lineage"},
 		{"no trace", "POST", url + "open", `{"format":"other"}`, nil, 200, "not a trace"},

@@ -70,6 +70,8 @@ type nodeView struct {
 
 	Editable bool   `json:"editable"`
 	Log      string `json:"log,omitempty"` // the end of its standard error
+	// Changed is a file on its command line that has changed since its process started.
+	Changed string `json:"changed,omitempty"`
 }
 
 type itemView struct {
@@ -168,7 +170,7 @@ func (s *Server) currentView() *view {
 	for i, name := range x.System.Nodes {
 		n := nodeView{Name: name, Status: w.Status(i).String(), State: encode(w.State(i)), Moved: i == moved, Items: []itemView{}}
 		_, n.Editable = w.Node(i).(node.Editor)
-		n.Log = logOf(w.Node(i))
+		n.Log, n.Changed = logOf(w.Node(i)), changedFile(w.Node(i))
 		if d, ok := w.Node(i).(silenced); ok && d.Silenced() && w.Status(i) == node.Up {
 			n.Status = "crashed"
 		}

@@ -94,6 +94,7 @@ $("detail-close").addEventListener("click", closeDetail);
 $("detail-expand").addEventListener("click", () => $("detail").classList.toggle("full"));
 $("random").addEventListener("click", random);
 $("reload").addEventListener("click", () => post("reload"));
+$("outdated").lastChild.addEventListener("click", () => post("reload"));
 $("heal").addEventListener("click", () => post("heal"));
 $("cancel").addEventListener("click", () => post("cancel"));
 $("help").addEventListener("click", () => $("keys").showModal());

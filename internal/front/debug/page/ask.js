@@ -15,7 +15,7 @@ function ask(label, text, kind, send) {
 }
 
 // askText opens a dialog for a line of text.
-const askText = (label, text, send) => dialog(label, text, null, 1, (written) => send(written.trim()));
+const askText = (label, text, send) => dialog(label, text, null, 1, (written, _, confirmed) => send(written.trim(), confirmed));
 
 let sending = false; // what was written is with the server
 
@@ -27,6 +27,8 @@ function dialog(label, text, kind, rows, send) {
   $("ask-kind-label").hidden = kind === null;
   $("ask-kind").value = kind || "";
   $("ask-error").textContent = "";
+  $("ask-confirm").hidden = true;
+  box.oninput = () => { $("ask-confirm").hidden = true; }; // it applied to the previous text
   box.onkeydown = (event) => {
     if (event.key !== "Enter" || rows > 1 && !event.ctrlKey && !event.metaKey) return;
     event.preventDefault();
@@ -36,7 +38,9 @@ function dialog(label, text, kind, rows, send) {
     if (event.submitter && event.submitter.value === "no") return;
     event.preventDefault();
     sending = true;
-    const answer = await Promise.resolve(send(box.value, $("ask-kind").value)).finally(() => { sending = false; });
+    const answer = await Promise.resolve(send(box.value, $("ask-kind").value, event.submitter === $("ask-confirm"))).finally(() => { sending = false; });
+    $("ask-confirm").hidden = !answer?.confirm;
+    $("ask-confirm").textContent = answer?.confirm ?? "";
     if (answer && answer.error) $("ask-error").textContent = answer.error;
     else $("ask").close();
   };
@@ -60,26 +64,24 @@ const setBreak = () => askText("breakpoint condition for settle and random runs 
 
 async function saveOnServer() {
   if (!view.saves) return say("saving files is disabled on this server", true);
-  let warned = ""; // the existing trace that the next confirmation replaces
-  askText("trace file to write on the server", "path.trace", async (file) => {
-    const answer = await post("save", { file, replace: file === warned });
-    warned = answer.exists ? file : "";
+  askText("trace file to write on the server", "path.trace", async (file, replace) => {
+    const answer = await post("save", { file, replace });
     if (!answer.error) say(answer.text);
-    return answer;
+    return { ...answer, confirm: answer.exists ? "Replace" : undefined };
   });
 }
 
 /** Turns an indented explanation into a collapsible tree. @param {string} text */
 function derivation(text) {
-  const lines = text.trimEnd().split("\n"), indent = (line = "") => line.search(/\S/);
+  const lines = text.trimEnd().split("\n").filter(Boolean), indent = (line = "") => line.search(/[^ │├└─]/);
   const root = el("div", { class: "derivation" }), ancestors = [{ depth: -2, element: root }];
   lines.forEach((line, k) => {
     // The server numbers events along the path; the step list numbers them across branches.
-    const content = line.trim().replace(/"(?:\\.|[^"\\])*"|\bevent (\d+)/g, (match, index) => (view.path[index] ? `step ${index}` : match));
-    const depth = indent(line), rule = content.startsWith("by the rule");
+    const content = line.slice(indent(line)).replace(/"(?:\\.|[^"\\])*"|\bevent (\d+)/g, (match, index) => (view.path[index] ? `step ${index}` : match));
+    const depth = indent(line), [claim, fault] = content.split(/(✗ .*)/);
     while (ancestors.at(-1).depth >= depth) ancestors.pop();
     const parent = ancestors.at(-1).element;
-    if (rule || indent(lines[k + 1]) <= depth) return parent.append(el("p", { class: rule && "rule" }, content));
+    if (indent(lines[k + 1]) <= depth) return parent.append(el("p", {}, claim, fault ? el("span", { class: "fault" }, fault) : null));
     const element = el("details", { open: true, class: ancestors.length > 30 && "deep" }, el("summary", {}, content));
     parent.append(element);
     ancestors.push({ depth, element });

@@ -65,14 +65,17 @@ let working = 0; // requests whose result is not shown yet: keys wait for it
 async function post(what, body = {}) {
   problem = "";
   working++;
-  let shown;
+  let shown, seconds = 0;
+  const waiting = setInterval(() => say(`waiting for a response: ${++seconds} s`), 1000);
   try {
     const response = await fetch(what, { method: "POST", headers: { "Content-Type": "application/json" }, body: typeof body === "string" ? body : JSON.stringify(body) }).catch(() => null);
     const answer = response === null ? { error: silent } : response.ok ? await response.json() : { error: `${what}: ${await response.text()}` };
-    if (answer.error) say(problem = answer.error, true);
+    if (answer.error && !sending) problem = answer.error; // a dialog shows its own error
     if (!["why", "rules", "save"].includes(what)) shown = refresh();
     return answer;
   } finally {
+    clearInterval(waiting);
+    drawMessage();
     const done = () => setTimeout(() => { // after whoever has asked has seen the answer
       working--;
       typeAhead();
@@ -81,9 +84,26 @@ async function post(what, body = {}) {
   }
 }
 
+// say shows a text in the header, below the violation if there is one.
 function say(text, bad) {
-  $("message").textContent = text;
-  $("message").className = bad ? "bad" : "";
+  const violation = view?.violation && !view.search ? `violation: ${view.violation}` : "";
+  $("message").textContent = [violation, text].filter(Boolean).join("\n");
+  $("message").className = bad || violation ? "bad" : "";
+}
+
+function drawMessage() {
+  if (view?.search) say(`searching for ${view.search.condition}: ${counted(view.search.executions, "execution")}, depth ${view.search.depth}`);
+  else say(problem || view?.message, Boolean(problem));
+}
+
+/** Names the processes that are older than one of their files. */
+function drawOutdated() {
+  const nodes = view.nodes.filter((n) => n.changed);
+  const files = [...new Set(nodes.map((n) => n.changed))].join(", "), names = nodes.map((n) => n.name).join(", ");
+  $("outdated").hidden = nodes.length === 0;
+  $("outdated").firstChild.textContent = nodes.length === 1
+    ? `The process of ${names} is older than ${files}, so its results may come from the old code.`
+    : `The processes of ${names} are older than ${files}, so their results may come from the old code.`;
 }
 
 // refresh gets what is new, one request at a time, and has ended when it is shown.
@@ -122,8 +142,9 @@ async function renew() {
   }
 }
 
-/** Lists both results of a step. @param {{before: string, now: string}} d */
-const bothResults = (d) => el("dl", {}, el("dt", {}, "before"), el("dd", {}, d.before), el("dt", {}, "now"), el("dd", {}, d.now));
+/** Lists both results of a step, and marks their differences. @param {{before: string, now: string}} d */
+const bothResults = (d) => el("dl", {},
+  el("dt", {}, "before"), el("dd", {}, ...markChanges(d.before, d.now)), el("dt", {}, "now"), el("dd", {}, ...markChanges(d.now, d.before)));
 
 /** Reports a step that the last request repeated with another result. */
 function drawDifference() {
@@ -141,11 +162,9 @@ function drawDifference() {
 function draw() {
   document.title = `${view.title}: molly debug`;
   $("title").textContent = view.title;
-  if (view.search) say(`searching for ${view.search.condition}: ${counted(view.search.executions, "execution")}, depth ${view.search.depth}`);
-  else if (problem) say(problem, true);
-  else if (view.violation) say(`violation: ${view.violation}` + (view.message ? `\n${view.message}` : ""), true);
-  else say(view.message || "");
+  drawMessage();
   document.body.classList.toggle("recorded", Boolean(view.recorded));
+  drawOutdated();
   drawDifference();
   $("reload").hidden = !view.reloads;
   $("why").hidden = !view.explains;

@@ -82,14 +82,14 @@ const searchText = (s) => [s.text, groupText(s), s.summary, s.bad, view.names[s.
   s.witness && "witness related", s.related && "related"].join(" ").toLowerCase();
 
 /**
- * Lists the tree, or the steps of the current branch that match the filter.
+ * Lists the tree, or the steps of all branches that match the filter.
  * @param {number} state The state to scroll to.
  */
 function listSteps(state) {
   const words = $("filter").value.toLowerCase().split(/\s+/).filter(Boolean);
   const current = new Set(branch());
-  const matches = (s) => current.has(s) && words.every((word) => searchText(s).includes(word));
-  const all = layoutTree(tree.get(0), (s) => !current.has(s) && !view.names[s.n] && !s.firstBad && !s.differs);
+  const matches = (s) => words.every((word) => searchText(s).includes(word));
+  const all = layoutTree(tree.get(0), (s) => words.length === 0 && !current.has(s) && !view.names[s.n] && !s.firstBad && !s.differs);
   const listed = (row) => words.length === 0 || matches(row.vertex.state);
   const steps = all.filter(listed), target = all.findIndex((row) => row.vertex.state.n === state);
   const at = Math.max(0, all.slice(0, target + 1).filter(listed).length - 1);
@@ -98,6 +98,7 @@ function listSteps(state) {
   const pitch = words.length > 0 ? 0 : Math.min(14, 84 / Math.max(1, ...page.map((row) => row.column)));
   const rows = page.map((row) => stepRow(row, current.has(row.vertex.state), pitch));
   const more = (text, row) => el("li", {}, el("button", { class: "fork", onclick: () => listSteps(row.vertex.state.n) }, text));
+  $("tree").classList.toggle("filtered", words.length > 0);
   $("tree").replaceChildren(...rows);
   if (first > 0) $("tree").prepend(more(`Show earlier steps (${first})`, steps[first]));
   if (end < steps.length) $("tree").append(more(`Show later steps (${steps.length - end})`, steps[end]));

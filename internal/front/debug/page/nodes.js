@@ -81,8 +81,10 @@ function item(n, i, it, k) {
     onclick: () => { select(i, k); if (can) take(it); else inspectItem(i, k); },
   }, text, " ", el("span", { class: "body" }, ...(it.summary?.split(/(?<=,)/) ?? []).flatMap((part) => [part, el("wbr")])));
   e.addEventListener("focus", () => {
+    // A dialog that closes returns the focus, which must not replace its answer in the inspector.
+    const returned = restoring || selected.node === i && selected.item === k;
     select(i, k);
-    if (!restoring) detailItem(n, it);
+    if (!returned) detailItem(n, it);
   });
   const button = (label, key, disabled, action) => el("button", {
     class: label !== "Inspect" && "control", "data-action": label, tabindex: "-1", disabled,
