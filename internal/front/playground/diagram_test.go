@@ -19,6 +19,7 @@ func (v *visit) explains(tuple string) {
 func (v *visit) clickEachPart() {
 	v.Helper()
 	const parts = `document.querySelectorAll("#view-diagram .ask")`
+	v.Expect(`document.querySelectorAll("#view-diagram :is(.remark, .change, .input):not(.ask)").length`, "0")
 	count, _ := strconv.Atoi(v.Text(parts + `.length`))
 	if count < 4 {
 		v.Fatalf("the diagram has %d parts to click", count)
@@ -56,8 +57,12 @@ func TestClicksInDiagrams(t *testing.T) {
 	v.click("#view-diagram .change")
 	v.explains(`log("a", "hello")@1`)
 	v.click("#view-diagram .label")
-	v.explains(`log("b", "hello")@2`)
-	v.Expect(`document.getElementById("others").textContent`, `log("c", "hello")@2`)
+	v.explains(`log("c", "hello")@2`) // the label has the colour of the arrow that arrives
+	v.Expect(`document.getElementById("others").textContent`, `log("b", "hello")@2`)
+	v.click("#view-diagram .remark")
+	v.Wait(idle + ` && ` + whyTitle + ` !== ""`)
+	v.picture("the cause explained")
+	v.explains(`bcast("a", "hello")@4`)
 	v.clickEachPart()
 
 	v.pick("commit/2pc:")

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -61,7 +62,7 @@ func (v *visit) pressVerify() {
 	v.Do(chromedp.KeyEvent(kb.Enter, chromedp.KeyModifiers(2)))
 }
 
-// upload picks files of the README in a file input.
+// upload picks files of the README in a file input, and waits until the editor shows one of them.
 func (v *visit) upload(id string, names ...string) {
 	v.Helper()
 	var paths []string
@@ -73,7 +74,7 @@ func (v *visit) upload(id string, names ...string) {
 		paths = append(paths, path)
 	}
 	v.Do(chromedp.SetUploadFiles("#"+id, paths))
-	v.Wait(area + `?.getAttribute("aria-label") === ` + quoted(names[0]))
+	v.Wait(quoted(strings.Join(names, " ")) + `.split(" ").includes(` + area + `?.getAttribute("aria-label"))`)
 }
 
 // hold keeps the requests with some methods from the engines until release, so that a test can act at that stage.

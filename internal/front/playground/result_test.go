@@ -125,7 +125,7 @@ func TestInterruptions(t *testing.T) {
 // The main file follows the selection, unless the selected file is included.
 func TestFiles(t *testing.T) {
 	v := open(t, browser(t), site(t, nil))
-	v.hold("check") // the page does not know the includes yet
+	v.hold("check main") // the page does not know the includes yet
 	v.upload("file", "broadcast.ded", "relay.ded")
 	v.selectFile("relay.ded")
 	v.click("#verify")

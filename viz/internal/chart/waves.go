@@ -106,12 +106,18 @@ func (w wave) messages() (list []*Message) {
 	return list
 }
 
-// facts returns the tuples of all messages of a wave.
-func (w wave) facts() (list []string) {
+// facts returns the tuples of all messages of a wave. The lost ones come last, because the label has
+// the colour of those that arrive.
+func (w wave) facts() []string {
+	var arriving, lost []string
 	for _, a := range w {
-		list = slices.Concat(list, factsOf(a.Message), factsOf(a.others...))
+		if a.Lost {
+			lost = slices.Concat(lost, factsOf(a.Message), factsOf(a.others...))
+		} else {
+			arriving = slices.Concat(arriving, factsOf(a.Message), factsOf(a.others...))
+		}
 	}
-	return list
+	return append(arriving, lost...)
 }
 
 func factsOf(messages ...*Message) (list []string) {

@@ -284,12 +284,27 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 	return m
 }
 
-// tuplesOf returns the tuples that some steps add, remove, use or lack. It omits those after the end of the run.
+// tuplesOf returns the tuples that some steps add, remove, use or lack, and those that a remark gives as its
+// reason. It omits those after the end of the run.
 func (c *canvas) tuplesOf(steps []*story.Step) (tuples []string) {
 	run := c.words.Run
 	for _, s := range steps {
-		if s.Kind != story.Fault && s.Kind != story.Timeout && len(s.Tuple.Args) > 0 && s.Tuple.Time <= run.EOT() {
-			tuples = append(tuples, run.Program().FormatFact(s.Tuple))
+		if s.Kind == story.Fault || s.Kind == story.Timeout {
+			continue
+		}
+		shown := []datalog.Fact{s.Tuple}
+		if s.IsRemark() {
+			for _, claim := range s.Claims() {
+				shown = append(shown, claim.Fact)
+			}
+		}
+		for _, f := range shown {
+			if len(f.Args) == 0 || f.Time > run.EOT() {
+				continue
+			}
+			if text := run.Program().FormatFact(f); !slices.Contains(tuples, text) {
+				tuples = append(tuples, text)
+			}
 		}
 	}
 	return tuples

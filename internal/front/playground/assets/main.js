@@ -133,7 +133,7 @@ const picked = async (input) => {
 byId("file").onchange = async () => {
   const files = await picked(byId("file"));
   const [main] = Object.keys(files);
-  if (main) instead({ main, files }, "Opened " + main + ".");
+  if (main) instead({ main, files, elect: true }, "Opened " + Object.keys(files).join(", ") + ".");
 };
 
 // undoably changes the program's files, and offers the way back.
@@ -143,16 +143,35 @@ const undoably = (words, change) => {
   say(words, "Undo", () => open(before));
 };
 byId("add").onclick = () => {
+  byId("renaming").hidden = true;
   byId("adding").hidden = !byId("adding").hidden;
   byId("added-name").focus();
 };
+// freeName returns the file name in a field, or "" if a file other than own has it.
+const freeName = (id, own) => {
+  const name = byId(id).value.trim().replace(/(\.ded)?$/, ".ded");
+  if (![...program.editors.keys(), ...program.names ?? []].some((other) => other !== own && base(other) === name)) return name;
+  say("The program already has a file " + name + ".");
+  return "";
+};
+byId("rename").onclick = () => {
+  byId("adding").hidden = true;
+  byId("renaming").hidden = !byId("renaming").hidden;
+  byId("new-name").value = base(program.shown);
+  byId("new-name").focus();
+  byId("new-name").select();
+};
+byId("renaming").onsubmit = (event) => {
+  event.preventDefault();
+  const name = freeName("new-name", program.shown);
+  if (!name) return;
+  byId("renaming").hidden = true;
+  if (name !== base(program.shown)) program.rename(name);
+};
 byId("adding").onsubmit = (event) => {
   event.preventDefault();
-  const name = byId("added-name").value.trim().replace(/(\.ded)?$/, ".ded");
-  if ([...program.editors.keys(), ...program.names ?? []].some((other) => base(other) === name)) {
-    say("The program already has a file " + name + ".");
-    return;
-  }
+  const name = freeName("added-name");
+  if (!name) return;
   byId("adding").reset();
   byId("adding").hidden = true;
   program.add({ [name]: "" }).then(() => program.editors.get(program.shown).area.focus());

@@ -10,6 +10,9 @@ class Program {
     this.main = "";
     this.names = null; // of the main file and its includes, or null until the engine has read them
     this.shown = "";
+    // Unless it is empty, the next check first makes the file that includes the others the main one.
+    // If it is "shown", the editor shows that file too.
+    this.electing = "";
     this.revision = 0; // of the text
     this.checked = null; // what was last known
     this.checking = null; // the promise of the check that is running
@@ -27,8 +30,10 @@ class Program {
   get edited() { return Object.keys(this.files).length > 0; }
 
   // open shows a program in the place of what is there.
-  async open({ main, files = {} }) {
+  async open({ main, files = {}, elect = false }) {
+    this.electing = elect ? "shown" : "";
     this.editors.clear();
+    byId("renaming").hidden = true;
     byId("editors").replaceChildren();
     this.main = this.shown = main;
     this.names = null;
@@ -66,6 +71,7 @@ class Program {
       if (this.main !== main || this.editors.has(name)) return; // another program is there
       this.edit(name, text);
     }
+    if (name !== this.shown) byId("renaming").hidden = true;
     this.shown = name;
     for (const [n, e] of this.editors) e.root.hidden = n !== name;
     this.tabs();
@@ -81,11 +87,12 @@ class Program {
   }
 
   // mayChangeMain is true while the running check has yet to find out whether the shown file is included.
-  get mayChangeMain() { return this.names === null && this.shown !== this.main; }
+  get mayChangeMain() { return this.electing !== "" || this.names === null && this.shown !== this.main; }
 
   isApart(name) { return this.names !== null && !this.names.includes(name) && this.editors.has(name); }
 
   makeMain(name) {
+    this.electing = "";
     this.main = name;
     this.names = null;
     this.touch();
@@ -101,6 +108,20 @@ class Program {
     this.names = null;
     this.revision++;
     return this.show(directory + Object.keys(files)[0]);
+  }
+
+  // rename renames the file that is shown. Its new name may be one that another file includes.
+  rename(name) {
+    const old = this.shown, editor = this.editors.get(old);
+    editor.name = old.slice(0, old.lastIndexOf("/") + 1) + name;
+    editor.area.setAttribute("aria-label", editor.name);
+    this.editors = new Map([...this.editors.values()].map((e) => [e.name, e]));
+    this.shipped.delete(editor.name);
+    if (this.main === old) this.main = editor.name;
+    this.electing = "main";
+    this.names = null;
+    this.revision++;
+    return this.show(editor.name);
   }
 
   // remove removes the file that is shown.
@@ -137,6 +158,7 @@ class Program {
       b.classList.toggle("main-file", name === this.main && names.length > 1);
     });
     byId("make-main").hidden = this.shown === this.main;
+    byId("rename").hidden = !(this.shown in files);
     byId("remove").hidden = !own.includes(this.shown) || this.editors.size < 2;
     byId("verify").textContent = this.shown === this.main ? "Verify" : "Verify " + base(this.main);
   }
@@ -152,6 +174,14 @@ class Program {
       for (let asked = null; asked !== this.question();) {
         asked = this.question();
         const { main, shown } = this;
+        if (this.electing) {
+          const elected = await this.engine.ask("main", this.project({}));
+          if (asked !== this.question()) continue;
+          const follow = this.electing === "shown" && shown === main;
+          this.makeMain(elected);
+          if (follow) await this.show(elected);
+          continue;
+        }
         const answer = await this.engine.ask("check", { ...this.project(settings.words()), show: shown });
         if (main !== this.main || asked !== this.question()) continue;
         if (!this.checked) performance.mark("checked");

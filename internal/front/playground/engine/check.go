@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"errors"
+	"maps"
 	"path"
 	"strings"
 
@@ -78,14 +79,13 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 	}
 	if err != nil {
 		c.Problem = failed(err).Message
-		c.Setting = known(program, a.Settings)
+		c.Setting = partialSetting(program, a.Settings)
 		return c, nil
 	}
 	c.Setting = settingOf(q.Setting)
 	_, err = resized.UnlistedSetting(o.Settings())
-	if missing, open := errors.AsType[*dedalus.MissingError](err); open {
-		c.Setting.Open = strings.Join(missing.Missing, ",")
-	} else if q.Spec.EOT <= mostTimes && !q.Datalog().Unlisted() {
+	c.Setting.Open = openBounds(err)
+	if c.Setting.Open == "" && q.Spec.EOT <= mostTimes && !q.Datalog().Unlisted() {
 		if n := q.Spec.CountBriefly(q.Nodes); n != nil {
 			c.Setting.Size = numeral.CountBig(n, "admissible scenario")
 		}
@@ -98,12 +98,24 @@ func settingOf(s dedalus.Setting) *Setting {
 	return &Setting{Bounds: s.Spec.Bounds(), Nodes: failure.QuoteNodes(s.Nodes), Count: len(s.Nodes), Inferred: s.Inferred}
 }
 
-// partialSetting returns the known part of a setting that is invalid or incomplete.
-func known(p *molly.Program, given Settings) *Setting {
-	o, err := given.options()
-	if err != nil {
-		o = molly.Options{}
+// openBounds returns [Setting.Open] for the error of [dedalus.Program.UnlistedSetting].
+func openBounds(err error) string {
+	if missing, open := errors.AsType[*dedalus.MissingError](err); open {
+		return strings.Join(missing.Missing, ",")
 	}
-	s, _ := p.UnlistedSetting(o.Settings()) // s is partially filled on error
-	return settingOf(s)
+	return ""
+}
+
+// partialSetting returns the known part of a setting that is invalid or incomplete.
+func partialSetting(p *molly.Program, given Settings) *Setting {
+	valid := maps.Clone(given)
+	maps.DeleteFunc(valid, func(key, value string) bool {
+		_, err := Settings{key: value}.options()
+		return err != nil
+	})
+	o, _ := valid.options()                   // each setting is parsed on its own
+	s, err := p.UnlistedSetting(o.Settings()) // s is partially filled on error
+	setting := settingOf(s)
+	setting.Open = openBounds(err)
+	return setting
 }

@@ -5,6 +5,7 @@
 //	library  the bundled protocols
 //	open     the text of a bundled file
 //	check    a program's diagnostics, highlighting and failure model
+//	main     the file that includes the most others
 //	lint     the diagnostics that need evaluation
 //	verify   the verdict, as molly verify prints it
 //	run      one execution: its diagram, its lineage, its tuples at each time
@@ -38,6 +39,7 @@ var methods = map[string]method{
 	"library": with((*Engine).library),
 	"open":    with((*Engine).open),
 	"check":   with((*Engine).check),
+	"main":    with((*Engine).main),
 	"lint":    with((*Engine).lint),
 	"verify":  with((*Engine).verify),
 	"run":     with((*Engine).run),

@@ -52,7 +52,7 @@ func TestDiagramsNameTheirTuples(t *testing.T) {
 	}{
 		{lost, []string{
 			`message log("b", "hello")@2`, `message log("c", "hello")@2`, `label log("b", "hello")@2`,
-			`input bcast("a", "hello")@1`, `change log("a", "hello")@1`,
+			`input bcast("a", "hello")@1`, `change log("a", "hello")@1`, `remark bcast("a", "hello")@4`,
 		}},
 		{Execution{Project: simple}, []string{`message log("b", "hello")@2`, `label log("c", "hello")@2`, `holds post("c", "hello")@4`}},
 	} {

@@ -13,6 +13,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/hazard/solver"
+	"molly/internal/base/lazy"
 	"molly/internal/base/numeral"
 	"molly/internal/output/text"
 	"molly/protocols"
@@ -36,6 +37,8 @@ type Settings map[string]string
 
 const rolesKey = "roles"
 
+var valueRange = lazy.Regexp(`^\d+\.\.`)
+
 // options converts the settings, except for the roles, to molly.Options.
 func (s Settings) options() (molly.Options, error) {
 	var given dedalus.Settings
@@ -47,6 +50,9 @@ func (s Settings) options() (molly.Options, error) {
 			given.Nodes, err = failure.ParseNodes(s[key])
 		default:
 			err = given.Set(key, s[key])
+		}
+		if err != nil && valueRange().MatchString(s[key]) {
+			return molly.Options{}, &Failure{Message: key + ": " + s[key] + " is a range, and ranges need the command line; enter one number"}
 		}
 		if err != nil {
 			return molly.Options{}, &Failure{Message: key + ": " + err.Error()}
