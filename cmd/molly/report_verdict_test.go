@@ -63,7 +63,8 @@ func TestReportStatesWhatVerifyStates(t *testing.T) {
 		source, flags string
 		states        []string
 	}{
-		"never recovers":     {broadcastSpec, "", []string{"can violate its invariant\n", "The run above never recovers."}},
+		"never recovers":     {broadcastSpec, "", []string{"can violate its invariant\n", "This run never recovers."}},
+		"inputs":             {broadcastSpec + `may ask("a")@2; never("asked") :- ask(_);`, "--eot 3 --eff 0", []string{`ask("a") at time 2`}},
 		"bounds too short":   {broadcastSpec + relay, "--eot 2 --eff 2", []string{"under ⟨2,2,0⟩", "disappears in a longer run"}},
 		"proved further":     {broadcastSpec + relay, "--eot 6 --eff 3", []string{"certified", "a further search proves"}},
 		"refuted further":    {broadcastSpec + `never("late") :- now(_, 5);`, "--eot 3 --eff 0", []string{"a counterexample exists beyond these bounds"}},
@@ -72,7 +73,7 @@ func TestReportStatesWhatVerifyStates(t *testing.T) {
 		"vacuous":            {strings.Replace(broadcastSpec, "pre(M, P) :- ", "pre(M, P) :- P > 1, ", 1), "--eot 3 --eff 2", []string{"inconclusive"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if name != "never recovers" && name != "proved further" {
+			if name != "never recovers" && name != "inputs" && name != "proved further" {
 				tier.Second(t, "writes two reports")
 			}
 			args := append([]string{writeReportedSpec(t, c.source)}, strings.Fields(c.flags)...)

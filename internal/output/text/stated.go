@@ -3,6 +3,7 @@ package text
 import (
 	"strings"
 
+	"molly/failure"
 	"molly/internal/explain/cause"
 	"molly/internal/output/summary"
 	"molly/verify"
@@ -35,6 +36,9 @@ func State(s Subject, r Search, why Explained) Stated {
 	if r.Choice != nil && r.Choice.Unresolved != nil {
 		faults := r.Choice.Unresolved.Scenario
 		stated.Run = []summary.Row{{Topic: "Run", Statements: []summary.Statement{{Text: summary.FaultsOf(faults), Command: s.Command("run", faults)}}}}
+		if inputs := inputsOf(faults); inputs != "" {
+			stated.Run = append(stated.Run, summary.Row{Topic: summary.InputsRow, Statements: []summary.Statement{{Text: inputs}}})
+		}
 	}
 	for _, note := range r.Further.notes(Style{}, s) {
 		stated.Summary.AddCommand(summary.NoteRow, note.Text, note.Command)
@@ -82,6 +86,7 @@ func counterexampleRows(s Subject, r Search, why Explained) (rows []summary.Row)
 	}
 	f := r.Findings[0]
 	add(summary.FaultsRow, summary.FaultsOf(f.Scenario))
+	add(summary.InputsRow, inputsOf(f.Scenario))
 	add(summary.NoteRow, caveats(s, f, why.of(r)), minimality(s, r)+permanence(r.Choice))
 	var invariants []string
 	for _, q := range invariantRows(s, r) {
@@ -89,4 +94,9 @@ func counterexampleRows(s Subject, r Search, why Explained) (rows []summary.Row)
 	}
 	add("Invariants", invariants...)
 	return rows
+}
+
+// inputsOf lists the inputs of a scenario in one line, or returns "".
+func inputsOf(sc failure.Scenario) string {
+	return strings.ReplaceAll(strings.TrimSpace(inputLines(sc)), "\n", "; ")
 }

@@ -127,9 +127,9 @@ func withinChosen(s Subject, r Search) string {
 func permanence(a *decide.Answer) string {
 	switch {
 	case a != nil && a.Repeats:
-		return " The run above never recovers."
+		return " This run never recovers."
 	case a != nil && a.Lasts > 0:
-		return fmt.Sprintf(" The run above is still stuck at time %d.", a.Lasts)
+		return fmt.Sprintf(" This run is still stuck at time %d.", a.Lasts)
 	}
 	return ""
 }
