@@ -7,7 +7,6 @@ const mainFile = `document.querySelector("#files .main-file")?.textContent`
 // The two specs of the README are pasted in order, the first one over the example or into a new program.
 func TestRename(t *testing.T) {
 	v := open(t, browser(t), site(t, nil))
-	v.Expect(`document.getElementById("rename").hidden`, "true") // an unedited example keeps its name
 	for _, first := range []string{"simple.ded", "program.ded"} {
 		v.write("", readme(t, "broadcast.ded"))
 		v.click("#add")
@@ -21,7 +20,7 @@ func TestRename(t *testing.T) {
 		v.click("#rename")
 		v.fill("new-name", "relay")
 		v.click("#renaming button")
-		v.Expect(`document.getElementById("said").textContent.includes("already has a file relay.ded")`, "true")
+		v.Expect(`document.getElementById("new-name").validationMessage.includes("already has a file relay.ded")`, "true")
 		v.fill("new-name", "broadcast")
 		v.picture("renaming")
 		v.click("#renaming button")

@@ -151,10 +151,13 @@ byId("add").onclick = () => {
 const freeName = (id, own) => {
   const name = byId(id).value.trim().replace(/(\.ded)?$/, ".ded");
   if (![...program.editors.keys(), ...program.names ?? []].some((other) => other !== own && base(other) === name)) return name;
-  say("The program already has a file " + name + ".");
+  byId(id).setCustomValidity("The program already has a file " + name + ".");
+  byId(id).reportValidity();
+  byId(id).oninput = byId(id).onblur = () => byId(id).setCustomValidity("");
   return "";
 };
 byId("rename").onclick = () => {
+  if (!program.editors.has(program.shown)) return; // the engine is still loading it
   byId("adding").hidden = true;
   byId("renaming").hidden = !byId("renaming").hidden;
   byId("new-name").value = base(program.shown);

@@ -158,7 +158,6 @@ class Program {
       b.classList.toggle("main-file", name === this.main && names.length > 1);
     });
     byId("make-main").hidden = this.shown === this.main;
-    byId("rename").hidden = !(this.shown in files);
     byId("remove").hidden = !own.includes(this.shown) || this.editors.size < 2;
     byId("verify").textContent = this.shown === this.main ? "Verify" : "Verify " + base(this.main);
   }
