@@ -21,6 +21,8 @@ const (
 type Page struct {
 	Width int
 	Paint map[Emphasis]func(string) string // a missing entry leaves the text plain
+	// Abbreviations, if not nil, shorten each clause before it wraps.
+	Abbreviations *strings.Replacer
 
 	text   strings.Builder
 	column int
@@ -40,6 +42,9 @@ func (p *Page) write(head string, indent int, clauses ...Phrase) {
 	p.column = 0
 	p.put(head, 0)
 	for i, c := range clauses {
+		if p.Abbreviations != nil {
+			c.Text = p.Abbreviations.Replace(c.Text)
+		}
 		if i < len(clauses)-1 {
 			c.Text += ";"
 		}

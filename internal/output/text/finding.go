@@ -57,13 +57,15 @@ const (
 // finding writes one counterexample, if possible in room lines plus the commands.
 func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) {
 	f.Violated = explainedFirst(s, f.Violated, why.Cause)
-	section := func(title, body string) {
+	verbatim := func(title, body string) {
 		if body != "" {
 			p.section(title)
 			p.printf("%s", indent(body))
 			room -= headingLines + strings.Count(body, "\n")
 		}
 	}
+	short := abbreviations(s.Program)
+	section := func(title, body string) { verbatim(title, short.Replace(body)) }
 	isInput := func(f failure.Fault) bool { return f.Kind == failure.Input }
 	faults := p.faults(slices.DeleteFunc(slices.Clone(f.Scenario), isInput))
 	section("Faults", cmp.Or(strings.Join(faults, "\n"), "none")+"\n")
@@ -104,7 +106,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	if outline != "" { // the command of a long run takes several lines
 		explain = "(the commands explain and draw take the same arguments)"
 	}
-	section("To reproduce", s.Command("run", f.Scenario)+"\n"+explain+"\n")
+	verbatim("To reproduce", s.Command("run", f.Scenario)+"\n"+explain+"\n")
 }
 
 // of adds what the search knows about longer runs of its counterexample.

@@ -25,14 +25,14 @@ const widest = 120
 
 // cause writes the cause of a violation, and leaves room to indent it.
 func (s Style) cause(c *cause.Cause) string {
-	page := s.page()
+	page := s.page(c)
 	c.Write(page)
 	return page.String()
 }
 
 // guesses writes the waits that no rerun confirms, or returns "".
 func (s Style) guesses(c *cause.Cause) string {
-	page := &wording.Page{Width: s.indentedWidth()}
+	page := &wording.Page{Width: s.indentedWidth(), Abbreviations: abbreviations(c.Program)}
 	wording.Guesses(c.Story, page)
 	return page.String()
 }
@@ -42,17 +42,16 @@ func (s Style) outline(c *cause.Cause) string {
 	if c == nil {
 		return ""
 	}
-	page := s.page()
+	page := s.page(c)
 	if o := outline.OfLong(c.Story); o != nil {
 		o.Write(page)
 	}
 	return page.String()
 }
 
-func (s Style) page() *wording.Page {
-	return &wording.Page{Width: s.indentedWidth(), Paint: map[wording.Emphasis]func(string) string{
-		wording.Fault: s.painter(Doubt), wording.Conflict: s.painter(Bad),
-	}}
+func (s Style) page(c *cause.Cause) *wording.Page {
+	paint := map[wording.Emphasis]func(string) string{wording.Fault: s.painter(Doubt), wording.Conflict: s.painter(Bad)}
+	return &wording.Page{Width: s.indentedWidth(), Paint: paint, Abbreviations: abbreviations(c.Program)}
 }
 
 func (s Style) indentedWidth() int { return min(cmp.Or(s.Width, widest), widest) - len("  ") }
