@@ -18,7 +18,7 @@ type guard struct {
 
 // guards returns the candidates that waive a guard.
 func (q *inquiry) guards() (abnormal, normal []candidate) {
-	for _, g := range q.failingGuards() {
+	for _, g := range q.failingGuards(q.premisesOf) {
 		if q.isNormal(g) {
 			normal = append(normal, q.waivers(g))
 		} else {
@@ -29,7 +29,7 @@ func (q *inquiry) guards() (abnormal, normal []candidate) {
 }
 
 // failingGuards lists the guards of the rules on which the goal depends, in the order of the source.
-func (q *inquiry) failingGuards() (list []*guard) {
+func (q *inquiry) failingGuards(premisesOf func(*datalog.Rule) []waiver.Premise) (list []*guard) {
 	p := q.History.Program
 	relevant := p.Cone([]datalog.RelID{q.Goal.Relation}, nil)
 	for i := range p.Rules {
@@ -37,7 +37,7 @@ func (q *inquiry) failingGuards() (list []*guard) {
 		if !relevant[rule.Head.Relation] || !q.isOfProtocol(rule) {
 			continue
 		}
-		for _, premise := range q.premisesOf(rule) {
+		for _, premise := range premisesOf(rule) {
 			instances := q.instancesOf(rule, premise)
 			if instances == nil {
 				continue
@@ -65,9 +65,6 @@ func (q *inquiry) isOfProtocol(rule *datalog.Rule) bool {
 // lists each of its columns instead.
 func (q *inquiry) premisesOf(rule *datalog.Rule) (list []waiver.Premise) {
 	h := q.History
-	if q.readers == nil {
-		q.readers = waiver.ReadersIn(h.Program)
-	}
 	varies := func(l datalog.Literal) bool {
 		return l.Kind == datalog.Positive && !h.Constant[l.Atom.Relation] && !facts.IsStamp(h.Program, rule, l)
 	}
@@ -77,17 +74,24 @@ func (q *inquiry) premisesOf(rule *datalog.Rule) (list []waiver.Premise) {
 		}
 		premise := waiver.PremiseOf(l)
 		isAttempt := l.Kind == datalog.Negative || slices.ContainsFunc(premise.Relax(*rule).Body, varies)
-		if isAttempt && q.readers.Waivable(premise) {
+		if isAttempt && q.isWaivable(premise) {
 			list = append(list, premise)
 			continue
 		}
 		for premise.Column = 1; l.Kind == datalog.Positive && premise.Column < len(l.Atom.Args); premise.Column++ {
-			if q.readers.Waivable(premise) {
+			if q.isWaivable(premise) {
 				list = append(list, premise)
 			}
 		}
 	}
 	return list
+}
+
+func (q *inquiry) isWaivable(premise waiver.Premise) bool {
+	if q.readers == nil {
+		q.readers = waiver.ReadersIn(q.History.Program)
+	}
+	return q.readers.Waivable(premise)
 }
 
 func (q *inquiry) testsState(l datalog.Literal) bool {

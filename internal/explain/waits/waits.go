@@ -3,6 +3,7 @@
 // The run is followed to its loop (loop.go). A candidate is a guard that alone keeps a rule from
 // firing there (guards.go), a message that is no longer sent (messages.go), or an option that is never
 // taken (options.go). A rerun lifts each candidate, and confirms it if the wait ends (rerun.go).
+// A step that never recurs is tested in addition to the confirmed waits (abandoned.go).
 // A healthy run, which lacks one fault or input, shows the guards that normally refuse (healthy.go).
 // If no test passes, the closest attempts are shown as near misses (misses.go).
 // One more rerun tests whether only the limit of a counter keeps the run stuck (limit.go).
@@ -109,7 +110,7 @@ type inquiry struct {
 	stuck   *rerun // without lifts
 	healthy healthyRun
 
-	readers    waiver.Readers           // nil until premisesOf needs it
+	readers    waiver.Readers           // nil until isWaivable needs it
 	needsEvent func(*datalog.Rule) bool // nil until isEvent needs it
 }
 
@@ -147,7 +148,8 @@ func Find(ctx context.Context, question Question) Result {
 }
 
 // testRules returns the abnormal guards that pass, or else the deepest message, or else the normal guards.
-// A normal guard that has closed a way to the goal is tested in any case.
+// A normal guard that has closed a way to the goal is tested in any case. So is an abandoned step, because
+// another wait may be correct, and last only because the step that would end it never recurs.
 func (q *inquiry) testRules(closed []Wait) (list []Wait) {
 	q.findHealthyRun()
 	abnormal, normal := q.guards()
@@ -159,6 +161,9 @@ func (q *inquiry) testRules(closed []Wait) (list []Wait) {
 		found = q.confirm(normal)
 	} else {
 		found = append(found, q.confirm(among(normal, closed))...)
+	}
+	if found != nil {
+		found = append(found, q.confirm(q.abandonedSteps(found))...)
 	}
 	for _, r := range found {
 		list = append(list, r.Wait)
