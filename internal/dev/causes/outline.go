@@ -155,7 +155,7 @@ func (c outlineChecker) conflictShown() {
 // citations checks the place of a milestone, and all that it cites.
 func (c outlineChecker) citations(m *outline.Milestone) {
 	for _, s := range m.Steps {
-		if s.Time != m.Time || !slices.Contains(m.Nodes, s.Node) {
+		if c.roundOf(s, m) != m.Time || !slices.Contains(m.Nodes, s.Node) {
 			c.report("misplaced step", "%v at time %d has a step of %s at %d", m.Nodes, m.Time, s.Node, s.Time)
 		}
 	}
@@ -181,6 +181,21 @@ func (c outlineChecker) citations(m *outline.Milestone) {
 			c.report("false tuple", "the run lacks %s at time %d", c.text(s.Tuple), m.Time)
 		}
 	}
+}
+
+// roundOf returns the round in which a milestone must have a step. For a call or a return, that is the round of the history.
+func (c outlineChecker) roundOf(s *story.Step, m *outline.Milestone) int {
+	if c.Story.Order == nil || s.Kind != story.Gain || m.Deciding {
+		return s.Time
+	}
+	for _, op := range c.Story.Operations() {
+		for _, event := range []*datalog.Fact{&op.Call, op.Return, op.Second} {
+			if event != nil && event.Equal(s.Tuple) {
+				return event.Time
+			}
+		}
+	}
+	return s.Time
 }
 
 // ancestors returns the steps on which a milestone depends. The deciding step also depends on what

@@ -170,7 +170,11 @@ func (b *builder) at(kind Kind, p place) *Milestone {
 // put returns the milestone of a step. If it has none, it joins that of its node, round and phase.
 func (b *builder) put(kind Kind, s *story.Step) *Milestone {
 	if b.owner[s] == nil {
-		m := b.at(kind, place{time: s.Time, phase: phaseOf(kind, s), node: s.Node})
+		p := place{time: s.Time, phase: phaseOf(kind, s), node: s.Node}
+		if _, isOperation := b.operations[s]; isOperation && s.Tuple.Time > s.Time {
+			p.time, p.phase = s.Tuple.Time, viewPhase // the history has the round after an @next rule
+		}
+		m := b.at(kind, p)
 		m.Steps = append(m.Steps, s)
 		b.owner[s] = m
 	}

@@ -28,6 +28,7 @@ func project(s *story.Story) *builder {
 		b.chooseVocabulary()
 	}
 	b.addDecision()
+	endpoints := b.findOperations()
 	b.addReasons()
 	b.addFaults()
 	for _, r := range b.Vocabulary {
@@ -39,7 +40,7 @@ func project(s *story.Story) *builder {
 	case awaits(s):
 		b.addOscillation()
 	case s.Order != nil:
-		b.addOperations()
+		b.addOperations(endpoints)
 	default:
 		b.addConflict()
 	}
@@ -159,15 +160,16 @@ type endpoint struct {
 	result *datalog.Fact // nil for the call
 }
 
-// addOperations adds the calls and returns of a history that is not linearizable.
-func (b *builder) addOperations() {
+// findOperations returns the steps of the calls and returns of a history that is not linearizable.
+func (b *builder) findOperations() (steps []*story.Step) {
+	if b.Story.Order == nil {
+		return nil
+	}
 	for _, op := range b.Story.Operations() {
 		add := func(event datalog.Fact, result *datalog.Fact) {
-			conflicts := b.Story.InConflict(op)
-			if s := b.stepOf(event); s != nil && (conflicts || !b.Story.Hides(s)) {
+			if s := b.stepOf(event); s != nil && (b.Story.InConflict(op) || !b.Story.Hides(s)) {
 				b.operations[s] = endpoint{op, result}
-				m := b.put(State, s)
-				m.Conflict = m.Conflict || (conflicts && (result != nil || op.Return == nil))
+				steps = append(steps, s)
 			}
 		}
 		add(op.Call, nil)
@@ -175,6 +177,18 @@ func (b *builder) addOperations() {
 			if result != nil {
 				add(*result, result)
 			}
+		}
+	}
+	return steps
+}
+
+// addOperations adds the steps of [builder.findOperations].
+func (b *builder) addOperations(steps []*story.Step) {
+	for _, s := range steps {
+		op, m := b.operations[s], b.put(State, s)
+		m.Conflict = m.Conflict || (b.Story.InConflict(op.Operation) && (op.result != nil || op.Return == nil))
+		if m.Time < s.Tuple.Time { // a deciding step stays in the round of its rule, and only stores the tuple
+			delete(b.operations, s)
 		}
 	}
 }
