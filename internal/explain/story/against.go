@@ -19,7 +19,7 @@ type Decision struct {
 	// Bug and Fix are what only the violating run and only the fixed run do in that step. One of
 	// them may be empty.
 	Bug, Fix []*Step
-	// Refusal is the guard by which the fixed run does not take the step, if Fix is empty, or nil.
+	// Refusal is the guard or the renewal by which the fixed run does not take the step, if Fix is empty, or nil.
 	Refusal *Step
 	// BugRefusal is the same for the violating run, if Bug is empty, or its overridden deletion.
 	BugRefusal *Step
@@ -132,6 +132,11 @@ func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.
 	if queued && len(d.Fix) == 0 {
 		d.Refusal = builders[otherRun].handledInstead(c.twin(builders, end.Next.Side,
 			builders[end.Next.Side].stepOn(end.Next)))
+	}
+	if len(d.Fix) == 0 && d.Refusal == nil {
+		d.Refusal = c.renewal(builders, ownRun, d.Bug)
+	} else if len(d.Bug) == 0 && d.BugRefusal == nil {
+		d.BugRefusal = c.renewal(builders, otherRun, d.Fix)
 	}
 	return d
 }

@@ -35,6 +35,33 @@ func (c *comparison) refusal(builders [2]*builder, side int, steps []*Step) *Ste
 	return nil
 }
 
+// renewal returns the write by which the other run keeps a tuple that one of a side's steps loses, or nil. It
+// changes nothing, so that run has no step for it.
+func (c *comparison) renewal(builders [2]*builder, side int, steps []*Step) *Step {
+	other := builders[opposite(side)]
+	for _, loss := range steps {
+		kept, _ := c.Across(side, loss.Tuple)
+		if loss.Kind != Loss || kept == nil || !other.Stored[other.Run.Relation(kept[0])] {
+			continue
+		}
+		write, written := other.Writing(kept[0])
+		tuple := facts.At(other.Run.Fact(kept[0]), loss.Time)
+		if !written || write.Rule.Generated() || other.Copied(write.Rule) >= 0 || !other.Has(tuple) {
+			continue
+		}
+		if write.Time != loss.Time || other.Location(write) != loss.Node {
+			continue
+		}
+		s, fresh := other.step(Still, tuple)
+		if fresh {
+			s.basis = func() *reads { return other.expand(kept[0]) }
+		}
+		EditDetail[StillDetail](s).Renews = true
+		return s
+	}
+	return nil
+}
+
 // counterparts returns the rules of the other program that can stand for the rule of a step, which may
 // be nil: the same rule, or else those that differ or react to the same event, or likewise to none.
 // Any other rule for the relation fails too, but for a reason that is unrelated to the fix.

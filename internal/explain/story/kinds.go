@@ -55,6 +55,8 @@ type StillDetail struct {
 	Rival *Step
 	// Merges is set if the Trigger makes a rule write the tuple, which the node already has.
 	Merges bool
+	// Renews is set if the tuple stays only because a rule writes it again. Only a [Decision] has such a step.
+	Renews bool
 }
 
 // LackDetail describes a Lack.

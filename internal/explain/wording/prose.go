@@ -100,6 +100,9 @@ func (p Prose) action(group []*story.Step) string {
 		if s.Still().Overrides {
 			return "keeps " + p.tuple(s.Tuple, s.Node) + " because a new insertion overrides its deletion"
 		}
+		if s.Still().Renews {
+			return "stores " + p.tuple(s.Tuple, s.Node) + " again"
+		}
 		if s.Trigger != nil {
 			return "keeps " + p.tuple(s.Tuple, s.Node)
 		}

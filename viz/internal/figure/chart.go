@@ -215,22 +215,45 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	if c.words.Run.Spec.FIFO {
 		chart.KeepOrder(out.Messages)
 	}
+	notes := c.remarks()
 	for _, at := range places {
 		c.sortWaits(own[at])
 		for _, group := range c.words.Groups(own[at]) {
 			chips := c.chipsOf(group, steps)
 			chips[0].Last = chips[0].Last || slices.ContainsFunc(sent[at], func(m *story.Step) bool { return outdates(group, m) })
 			out.Chips = append(out.Chips, chips...)
+			if len(notes) > len(c.Notes) && c.endsDecision(group, own[at]) { // a note points at the box above it
+				out.Chips = append(out.Chips, c.noteChip(notes[len(c.Notes)], chips[0].Last))
+				notes = c.Notes
+			}
 		}
 	}
 	out.Chips = append(out.Chips, operations...)
-	for _, n := range c.remarks() {
-		out.Chips = append(out.Chips, chart.Chip{
-			Nodes: []string{c.words.Name(n.Node)}, Time: n.Time, Text: n.Text, Class: "note", Last: true,
-		})
+	for _, n := range notes {
+		out.Chips = append(out.Chips, c.noteChip(n, true))
 	}
 	c.addKey(&out)
 	return out
+}
+
+// noteChip returns the box of a note. last puts it after the messages of its round.
+func (c *canvas) noteChip(n Note, last bool) chart.Chip {
+	return chart.Chip{Nodes: []string{c.words.Name(n.Node)}, Time: n.Time, Text: n.Text, Class: "note", Last: last}
+}
+
+// endsDecision reports whether a box has the last deciding step among the drawn steps of its node and round.
+// A decision with a message ends below the arrows instead.
+func (c *canvas) endsDecision(box, drawn []*story.Step) bool {
+	deciding := c.words.Decision.Taken()
+	if slices.ContainsFunc(deciding, func(s *story.Step) bool { return s.Kind == story.Message }) {
+		return false
+	}
+	for _, s := range slices.Backward(drawn) {
+		if slices.Contains(deciding, s) {
+			return slices.Contains(box, s)
+		}
+	}
+	return false
 }
 
 // outdates reports whether some changes remove a value that a message of the same round still carries, instead
