@@ -1,6 +1,7 @@
 package causes
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -56,6 +57,7 @@ func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	c.supports(ctx, o)
 	c.losses(ctx, o)
 	c.cut(ctx, faults)
+	c.delay(ctx)
 	c.derivations = []*story.Story{o.Story}
 	for _, r := range o.Story.Outcome.Routes {
 		c.derivations = append(c.derivations, r.Story)
@@ -172,6 +174,37 @@ func (c *checker) cut(ctx context.Context, faults []failure.Fault) {
 		if cut.Vacuous && keepsPre {
 			c.report("vacuous cut", "%v leaves pre true, unlike %v", f, cut.Faults)
 		}
+	}
+}
+
+// delay checks that the run of a cut reaches the goal in the stated round, and in none between that and the
+// deadline. If no round is stated, it tries a few beyond EOT.
+func (c *checker) delay(ctx context.Context) {
+	const beyond = 3
+	outcome := c.Story.Outcome
+	if outcome.Cut.Faults == nil {
+		return
+	}
+	spec, goal := outcome.Cut.Run.Spec, outcome.Goal[0]
+	deadline := cmp.Or(goal.Time, spec.EOT)
+	spec.EOT = max(spec.EOT+beyond, outcome.DelayedUntil)
+	evaluator, err := eval.New(outcome.Cut.Run.Program(), c.Run.Nodes(), eval.Options{})
+	if err != nil {
+		c.report("error", "%v", err)
+		return
+	}
+	longer, err := evaluator.Run(ctx, spec, outcome.Cut.Run.Scenario)
+	if err != nil { // a value can overflow after EOT
+		return
+	}
+	first := 0
+	for time := spec.EOT; time > deadline; time-- {
+		if holds(longer, at(goal, time)) {
+			first = time
+		}
+	}
+	if first != outcome.DelayedUntil {
+		c.report("false delay", "the cut delays the goal until round %d, not %d", first, outcome.DelayedUntil)
 	}
 }
 

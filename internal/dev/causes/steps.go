@@ -203,9 +203,12 @@ func (c *checker) change(s *story.Step) string {
 	return unless(now && (!before || c.derivedAgain(s)), "the tuple does not appear")
 }
 
-// derivedAgain reports whether a step derives a view of the conflict in the round in which never holds.
-// No rule carries a view over, so that is true even if the previous round had the tuple.
+// derivedAgain reports whether a step renews a tuple for a goal, or derives a view of the conflict in the round in
+// which never holds. No rule carries such a tuple over, so that is true even if the previous round had it.
 func (c *checker) derivedAgain(s *story.Step) bool {
+	if c.Story.Outcome != nil {
+		return !c.Story.Index.Carried[s.Tuple.Relation]
+	}
 	p, violated := c.Run.Program(), c.Story.Violated
 	carried := slices.ContainsFunc(p.WithoutFaults().Rules, func(r datalog.Rule) bool {
 		return p.SourceName(r.Head.Relation) == p.SourceName(s.Tuple.Relation) && r.Timing == datalog.Inductive &&

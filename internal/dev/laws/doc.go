@@ -18,6 +18,7 @@
 //   - [Supports]: a goal needs exactly the messages of a support, each cut removes it, and its
 //     lineage draws or marks each message that it needs.
 //   - [Routes]: the routes of a lineage suffice, each is needed, and its conclusion is the verdict of verify.
+//   - [Renewals]: both also hold for a view over renewed state, and the drawn renewals suffice for it.
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [OneAnswer]: so do the cells of a sweep, the list of invariants and requests to a certificate.

@@ -37,6 +37,7 @@ func TestSupportsRejectsFalseOutcomes(t *testing.T) {
 		"missing support":      func(o *causes.Outcome) { o.Supports = o.Supports[1:] },
 		"false falsifier":      func(o *causes.Outcome) { o.Losses = nil },
 		"false cut":            func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = []failure.Fault{} },
+		"false delay":          func(o *causes.Outcome) { o.Story.Outcome.DelayedUntil = 0 },
 		"smaller cut":          func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = nil },
 		"necessary message":    func(o *causes.Outcome) { o.Story.Steps = nil },
 		"silent omission": func(o *causes.Outcome) {

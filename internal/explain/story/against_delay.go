@@ -6,12 +6,8 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/base/meter"
 	"molly/internal/facts"
 )
-
-// catchUpRounds is how long a fixed program has to take a step late, in addition to twice its longest timer.
-const catchUpRounds = 20
 
 // beyondDelay returns a decision that the fix does not merely delay, or else the given one with its delay.
 //
@@ -22,10 +18,7 @@ func (s *Story) beyondDelay(ctx context.Context, d *Decision, c *comparison, bui
 	if s.builder.progress() || len(d.Bug) == 0 || d.Keeps {
 		return d
 	}
-	last := s.Violated.Time + catchUpRounds
-	for _, t := range d.Fixed.Run.Program().Timers() {
-		last = max(last, s.Violated.Time+catchUpRounds+2*max(t.After, t.Every))
-	}
+	last := s.Violated.Time + catchUpTime(d.Fixed.Run.Program())
 	fixed := s.continued(ctx, d.Fixed.Run, last)
 	if fixed == nil {
 		return d
@@ -50,18 +43,10 @@ func (s *Story) beyondDelay(ctx context.Context, d *Decision, c *comparison, bui
 	return d
 }
 
-// continued runs a scenario until a later round. It returns nil if that fails or takes too much work.
+// continued returns a builder for [Story.extended], or nil.
 func (s *Story) continued(ctx context.Context, run *eval.Run, last int) *builder {
-	ev, err := eval.New(run.Program(), run.Nodes(), eval.Options{})
-	if err != nil {
-		return nil
-	}
-	limited, cancel := meter.WithLimit(ctx, s.builder.rerunWork)
-	defer cancel()
-	spec := run.Spec
-	spec.EOT = max(spec.EOT, last)
-	longer, err := ev.Run(limited, spec, run.Scenario)
-	if err != nil {
+	longer := s.extended(ctx, run, last)
+	if longer == nil {
 		return nil
 	}
 	return newBuilder(ctx, longer, longer.Deliveries)

@@ -9,7 +9,7 @@ import (
 	"molly/internal/facts"
 )
 
-// gain returns the step since which a fact of a source relation has held.
+// gain returns the step since which a fact of a source relation has held. For a goal, that is its last renewal.
 func (x *Index) gain(f eval.FactID) *Step {
 	if x.gains[f] == nil {
 		x.gains[f] = x.findGain(f)
@@ -18,15 +18,25 @@ func (x *Index) gain(f eval.FactID) *Step {
 }
 
 func (x *Index) findGain(f eval.FactID) *Step {
+	if before, held := x.heldBefore(f); held {
+		if first := x.gain(before); !x.ofGoal || x.stillSupports(first, f) {
+			return first
+		}
+	}
+	return x.gainAt(f)
+}
+
+// heldBefore returns the same tuple in the previous step of its node.
+func (x *Index) heldBefore(f eval.FactID) (_ eval.FactID, held bool) {
 	fact := x.Run.Fact(f)
 	for time := fact.Time - 1; time >= 1; time-- {
 		if before, held := x.Run.Find(fact.Relation, time, fact.Args); held {
-			return x.gain(before)
+			return before, true
 		} else if !x.IsPaused(x.NodeOf(fact), time) { // a pause hides derived tuples, but keeps them
 			break
 		}
 	}
-	return x.gainAt(f)
+	return 0, false
 }
 
 // gainAt returns the step that derives a fact in its own round, whether or not it held before.

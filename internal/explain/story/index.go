@@ -30,6 +30,9 @@ type Index struct {
 	gains         map[eval.FactID]*Step
 	ticks         map[*Step]bool
 	struck        traffic // of the latest counterexample of [Index.Strikes]
+	// ofGoal is set if the steps explain a goal. They must suffice for it, so a renewal is a Gain too.
+	ofGoal    bool
+	continued map[[2]eval.FactID]bool // caches [Index.continues]
 }
 
 func newIndex(ctx context.Context, run *eval.Run, deliveries fates, conflict *[]Claim) *Index {
@@ -47,6 +50,7 @@ func newIndex(ctx context.Context, run *eval.Run, deliveries fates, conflict *[]
 		sends:         map[arrival]*Step{},
 		firstArrivals: map[arrival]int{},
 		ticks:         map[*Step]bool{},
+		continued:     map[[2]eval.FactID]bool{},
 	}
 	x.indexScenario()
 	x.indexMessages(deliveries)

@@ -51,11 +51,14 @@ func (g Goal) Holds(run *eval.Run) bool {
 	})
 }
 
-// Postponed returns the first later round in which a run has all patterns of a goal, or 0.
-func (g Goal) Postponed(run *eval.Run) int {
-	later := slices.Clone(g)
-	deadline := slices.MaxFunc(g, func(p, q datalog.Fact) int { return p.Time - q.Time }).Time
-	for time := deadline + 1; deadline > 0 && time <= run.EOT(); time++ {
+// Postponed returns the first round after its deadline in which a run has all patterns of a goal, or 0. The
+// deadline of a pattern without a time is eot, and the run may be longer.
+func (g Goal) Postponed(run *eval.Run, eot int) int {
+	later, deadline := slices.Clone(g), 0
+	for _, pattern := range g {
+		deadline = max(deadline, cmp.Or(pattern.Time, eot))
+	}
+	for time := deadline + 1; time <= run.EOT(); time++ {
 		for i := range later {
 			later[i].Time = time
 		}

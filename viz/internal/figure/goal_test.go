@@ -77,8 +77,8 @@ func TestCutNamesItsDeadline(t *testing.T) {
 	run := must(q.Run(t.Context(), nil)).Run
 	for goal, want := range map[string]string{
 		`got("b")@3`:     "in round 3|loss a→b @1; this only delays the goal until round 4",
-		`got("b")@4`:     "in round 4|loss a→b @1, loss a→b @2",
-		`sometimes(_)@3`: "by round 4|loss a→b @1, loss a→b @2",
+		`got("b")@4`:     "in round 4|loss a→b @1, loss a→b @2; this only delays the goal until round 5",
+		`sometimes(_)@3`: "by round 4|loss a→b @1, loss a→b @2; this only delays the goal until round 5",
 	} {
 		words := wording.Labeler{Story: must(causes.Reach(t.Context(), run, must(q.Goal(goal)).Matches(run)[0])).Story}
 		round, cut, _ := strings.Cut(want, "|")
