@@ -15,6 +15,7 @@
 //	CertificateAnswers        check that a certificate covers a failure model
 //	Findings, Lint            list static diagnostics, or also those that need evaluation
 //	Select                    keep only the named invariants and claims
+//	AsWritten                 restore a guard that the definitions have removed
 //	Name, Rewritten           return its name, and its translation to Datalog
 //
 // The methods of [Question] are:

@@ -233,6 +233,8 @@ post(N) :- got(N);`,
 
 // unusual lists commands that print optional keys.
 const unusual = `
+verify consensus/raft --without 89:count --eot 2 --eff 1 --json
+prove consensus/raft --without 89:count --json
 verify only-safe.ded --effort 1 --json
 prove only-safe.ded --cap ping=8 --json
 verify ballots.ded --effort 1 --json

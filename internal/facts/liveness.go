@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"maps"
 	"slices"
 
 	"molly/dedalus/datalog"
@@ -12,12 +13,23 @@ type Liveness struct {
 	read   map[datalog.RelID]bool
 	live   map[columnOf]bool
 	grown  bool
+	// onlyPassed means that a test alone does not make a column live.
+	onlyPassed bool
 }
 
 // LiveColumns finds the columns that some rules test, or pass on to a wanted relation. The rules of
 // the views that they read count too.
 func (s *Schema) LiveColumns(rules []*datalog.Rule, wanted []datalog.RelID) *Liveness {
-	l := &Liveness{schema: s, read: map[datalog.RelID]bool{}, live: map[columnOf]bool{}}
+	return s.liveness(rules, wanted, false)
+}
+
+// PassedColumns is like [Schema.LiveColumns], but omits the columns that the rules only test.
+func (s *Schema) PassedColumns(rules []*datalog.Rule, wanted []datalog.RelID) *Liveness {
+	return s.liveness(rules, wanted, true)
+}
+
+func (s *Schema) liveness(rules []*datalog.Rule, wanted []datalog.RelID, onlyPassed bool) *Liveness {
+	l := &Liveness{schema: s, read: map[datalog.RelID]bool{}, live: map[columnOf]bool{}, onlyPassed: onlyPassed}
 	for _, r := range wanted {
 		for i := range s.Program.Relations[r].Arity() {
 			l.mark(columnOf{r, i})
@@ -69,6 +81,7 @@ func (l *Liveness) scan(rule *datalog.Rule) {
 			column.Term.Variables(use)
 		}
 	}
+	passed := maps.Clone(uses)
 	for _, literal := range rule.Body {
 		if literal.Kind == datalog.Comparison {
 			literal.Left.Variables(use)
@@ -83,7 +96,8 @@ func (l *Liveness) scan(rule *datalog.Rule) {
 			c := l.schema.sourceColumn(literal.Atom.Relation, i)
 			l.read[c.relation] = true
 			isIdle := t.Kind == datalog.Wildcard || (t.Kind == datalog.Variable && uses[t.Var] == 1)
-			if !isIdle {
+			isPassed := t.Kind == datalog.Variable && passed[t.Var] > 0
+			if !isIdle && (isPassed || !l.onlyPassed) {
 				l.mark(c)
 			}
 		}
@@ -95,6 +109,9 @@ func (l *Liveness) scan(rule *datalog.Rule) {
 func (l *Liveness) needs(rule *datalog.Rule, column int) bool {
 	c := l.schema.sourceColumn(rule.Head.Relation, column)
 	relation := l.schema.Program.Relations[c.relation]
+	if l.onlyPassed {
+		return l.live[c]
+	}
 	if l.live[c] || c.index == 0 || slices.Contains(relation.Key, c.index) || l.schema.Deletes(rule) {
 		return true
 	}

@@ -112,7 +112,7 @@ func (a *analysis) generate() (err error) {
 func (a *analysis) load(mutations []mutate.Mutation) error {
 	for _, x := range mutations {
 		m := &Mutant{
-			Part: Part(x.Kind), Deleted: excerptOf(a.source, x.Part), Clause: excerptOf(a.source, x.Clause),
+			Part: x.Kind, Deleted: excerptOf(a.source, x.Part), Clause: excerptOf(a.source, x.Clause),
 			Status: Undecided, Reason: "not verified", Spec: a.Verdict.Spec,
 		}
 		if x.Guard != "" {

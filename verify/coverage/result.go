@@ -17,22 +17,19 @@ import (
 )
 
 // Part is the kind of source text that a mutant deletes.
-type Part string
+type Part = mutate.Kind
 
 // The kinds of deleted source text.
 const (
-	Rule        = Part(mutate.OfRule)
-	Head        = Part(mutate.OfHead) // of a rule with several
-	Premise     = Part(mutate.OfPremise)
-	Quorum      = Part(mutate.OfQuorum) // a premise that compares a count; it is only lowered by one
-	Declaration = Part(mutate.OfDeclaration)
-	Stable      = Part(mutate.OfStable) // that word, for one relation that stays persistent
-	Sync        = Part(mutate.OfSync)   // all syncs of a relation that is declared with "synced by"
-	Branch      = Part(mutate.OfBranch) // of a disjunction
+	Rule        = mutate.OfRule
+	Head        = mutate.OfHead // of a rule with several
+	Premise     = mutate.OfPremise
+	Quorum      = mutate.OfQuorum // a premise that compares a count; it is only lowered by one
+	Declaration = mutate.OfDeclaration
+	Stable      = mutate.OfStable // that word, for one relation that stays persistent
+	Sync        = mutate.OfSync   // all syncs of a relation that is declared with "synced by"
+	Branch      = mutate.OfBranch // of a disjunction
 )
-
-// OfDeclaration reports whether the part belongs to a declaration.
-func (p Part) OfDeclaration() bool { return p == Declaration || p == Stable || p == Sync }
 
 // Status is the effect of a deletion.
 type Status string

@@ -20,6 +20,9 @@ const (
 	OfBranch      Kind = "branch" // of a disjunction
 )
 
+// OfDeclaration reports whether the part belongs to a declaration.
+func (k Kind) OfDeclaration() bool { return k == OfDeclaration || k == OfStable || k == OfSync }
+
 // Mutation removes one part of the protocol. The result may be an invalid program.
 type Mutation struct {
 	Kind         Kind

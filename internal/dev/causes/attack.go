@@ -27,11 +27,10 @@ func (o *Outlined) CheckAttack(ctx context.Context) []Problem {
 		}
 	}
 	for _, s := range d.Bug {
-		if relation, _ := written.Program().Lookup(told.Run.Program().SourceName(s.Tuple.Relation)); d.Keeps {
-			kept := facts.At(s.Tuple, d.Time)
-			if kept.Relation = relation; !holds(written, kept) {
-				c.report("false keeping", "%s", c.line(s))
-			}
+		kept := facts.At(s.Tuple, d.Time)
+		kept.Relation, _ = written.Program().Lookup(told.Run.Program().SourceName(s.Tuple.Relation))
+		if d.Keeps && !holds(written, kept) {
+			c.report("false keeping", "%s", c.line(s))
 		}
 	}
 	namesGuard := func(it scene.Item) bool { return strings.Contains(it.Title, told.Run.Program().Without.Text) }

@@ -111,7 +111,7 @@ func (w Words) until(s *story.Step) string {
 }
 
 // Messages writes the messages of a milestone. If arrows show their senders, it names those only to
-// tell the messages apart.
+// tell the messages apart, and it omits values that the box of the milestone has.
 func (w Words) Messages(m *Milestone, hasArrows bool) string {
 	var payloads listing
 	var timings []string
@@ -125,6 +125,10 @@ func (w Words) Messages(m *Milestone, hasArrows bool) string {
 	fromItself := func(s *story.Step) bool { return s.Node == s.To && len(m.Nodes) == 1 }
 	isUniform := len(payloads.keys) == 1 && len(timings) == 1
 	if hasArrows && isUniform && !slices.ContainsFunc(m.Messages, fromItself) {
+		repeats := func(change *story.Step) bool { return change.IsChange() && w.labels.Repeats(named[0], change) }
+		if w.labels.More(named[0]) == "" && slices.ContainsFunc(m.Steps, repeats) {
+			return w.labels.Relation(named[0].Tuple.Relation) + timings[0]
+		}
 		return payloads.keys[0] + timings[0]
 	}
 	return payloads.join(w.labels.Word(" from\u00a0", " ←\u00a0"), w.labels.Word(" and ", "; "))

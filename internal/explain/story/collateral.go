@@ -22,7 +22,7 @@ func (b *builder) isCollateral(m *Step) bool {
 // extends over the handlers outside the closure that send, receive or change the same relations.
 func (x *slicer) keepUnaffected(handlers []*Moment) {
 	exchanges := partition{}
-	optional := slices.DeleteFunc(slices.Clone(handlers), func(h *Moment) bool { return x.kept[h] })
+	optional := slices.DeleteFunc(slices.Clone(handlers), func(h *Moment) bool { return x.kept[h] || x.own.isForeignHandler(h) })
 	for _, h := range optional {
 		for _, s := range slices.Concat(h.Received, h.Steps) {
 			if r := s.Subject().Relation; r != datalog.NoRelation {

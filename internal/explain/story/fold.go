@@ -54,7 +54,7 @@ func (b *builder) fold(slice []*Moment) {
 			key.time = loop.Start
 		}
 		if !f.folded[m] {
-			handlers[m] = b.handlersOf(m)
+			handlers[m] = b.handlersOf(m, &ownParts{})
 			series[key] = append(series[key], handlers[m]...)
 		}
 	}
@@ -110,7 +110,7 @@ func (f *folder) recursInEach(handler *Moment, turns []*Moment) bool {
 	}
 	for _, later := range turns {
 		isComplete := later.Time < f.story.Violated.Time
-		if isComplete && !slices.ContainsFunc(f.builder.handlersOf(later), isEqual) {
+		if isComplete && !slices.ContainsFunc(f.builder.handlersOf(later, &ownParts{}), isEqual) {
 			return false
 		}
 	}
@@ -305,7 +305,7 @@ func (f *folder) unfoldInterleaved() {
 	single := map[state]int{} // the time of the latest such change
 	for _, m := range f.story.Slice {
 		for _, s := range m.Steps {
-			switch key := (state{s.Node, s.Tuple.Relation}); {
+			switch key := (state{node: s.Node, relation: s.Tuple.Relation}); {
 			case !s.IsChange() || f.builder.Program.Relations[key.relation].Key == nil:
 			case f.story.look(s).Into == nil && len(f.story.look(s).Again) == 0 && f.story.look(s).Period == 0:
 				single[key] = s.Time

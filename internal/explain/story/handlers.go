@@ -2,11 +2,18 @@ package story
 
 import "slices"
 
+// strand joins the steps of a moment that have the same relation or rule, unless only one of them is foreign.
+type strand struct {
+	of      any
+	foreign bool
+}
+
 // handlersOf splits a moment into its independent parts. An event is with all steps that read it, and a
 // step with those of the same rule or of the same fault.
-func (b *builder) handlersOf(m *Moment) []*Moment {
-	faulty := func(s *Step) bool { return s.Kind == Fault }
-	if m.Restarts || slices.ContainsFunc(m.Steps, faulty) {
+func (b *builder) handlersOf(m *Moment, own *ownParts) []*Moment {
+	isWhole := m.Restarts || slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.Kind == Fault })
+	isForeign := func(s *Step) bool { return own.isForeign(s.Subject()) }
+	if isWhole && !slices.ContainsFunc(m.Received, isForeign) && !slices.ContainsFunc(m.Steps, isForeign) {
 		return []*Moment{new(*m)}
 	}
 	items := slices.Concat(m.Received, m.Steps)
@@ -15,8 +22,13 @@ func (b *builder) handlersOf(m *Moment) []*Moment {
 		present[s] = true
 	}
 	parts := partition{}
+	for _, s := range items {
+		if isWhole && !isForeign(s) {
+			parts.join(s, m)
+		}
+	}
 	for _, message := range m.Received {
-		parts.join(message, message.Tuple.Relation)
+		parts.join(message, strand{message.Tuple.Relation, isForeign(message)})
 	}
 	for _, s := range m.Steps {
 		for _, c := range s.Causes {
@@ -25,10 +37,10 @@ func (b *builder) handlersOf(m *Moment) []*Moment {
 			}
 		}
 		if s.IsChange() {
-			parts.join(s, s.Tuple.Relation)
+			parts.join(s, strand{s.Tuple.Relation, isForeign(s)})
 		}
 		if rule := b.ruleOf(s); rule != nil && s.Kind != Refusal {
-			parts.join(s, rule.Pos)
+			parts.join(s, strand{rule.Pos, isForeign(s)})
 		}
 	}
 	// The handlers are in the order of their last steps.
@@ -41,6 +53,11 @@ func (b *builder) handlersOf(m *Moment) []*Moment {
 		}
 	}
 	slices.Reverse(handlers)
+	if whole := byRoot[parts.root(m)]; whole != nil {
+		whole.Restarts = m.Restarts
+	} else if m.Restarts {
+		handlers = append(handlers, &Moment{Node: m.Node, Time: m.Time, Restarts: true})
+	}
 	for i, s := range items {
 		if h := byRoot[parts.root(s)]; i < len(m.Received) {
 			h.Received = append(h.Received, s)
@@ -70,8 +87,9 @@ func (p partition) join(a, b any) {
 
 // merged returns the union of some parts of a moment.
 func (b *builder) merged(parts ...*Moment) *Moment {
-	m := &Moment{Node: parts[0].Node, Time: parts[0].Time, Restarts: parts[0].Restarts}
+	m := &Moment{Node: parts[0].Node, Time: parts[0].Time}
 	for _, part := range parts {
+		m.Restarts = m.Restarts || part.Restarts
 		m.Received = append(m.Received, part.Received...)
 		m.Steps = append(m.Steps, part.Steps...)
 	}

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"maps"
 	"slices"
 
 	"molly/dedalus/datalog"
@@ -10,6 +11,8 @@ import (
 // IdleColumns returns the columns that a figure of some steps can leave out, by relation. No rule on the
 // way to those steps or to the conflict reads them, and the figure's tuples differ without them.
 //
+// A long message also loses the columns that those rules only test.
+//
 // Only messages have such columns: an arrow with fewer values is still true, but a removal or an absence
 // would not be. A stuck run has none, because it is about rules that do not fire.
 func (s *Story) IdleColumns(shown []*Step) map[datalog.RelID][]int {
@@ -17,8 +20,17 @@ func (s *Story) IdleColumns(shown []*Step) map[datalog.RelID][]int {
 		return nil
 	}
 	x, idle := s.Index, map[datalog.RelID][]int{}
-	liveness := x.LiveColumns(s.rulesBehind(shown), s.statedInFull(shown))
-	for r, messages := range s.comparedMessages(shown) {
+	rules, inFull, compared := s.rulesBehind(shown), s.statedInFull(shown), s.comparedMessages(shown)
+	live := x.LiveColumns(rules, inFull)
+	wanted := slices.Concat(inFull, slices.DeleteFunc(slices.Collect(maps.Keys(compared)), x.isLong))
+	passed := x.PassedColumns(rules, wanted)
+	for r, messages := range compared {
+		liveness := live
+		if x.isLong(r) {
+			liveness = passed
+		} else if x.Stored[r] {
+			continue
+		}
 		var columns []int
 		for column := 1; column < x.Program.Relations[r].Arity(); column++ {
 			if liveness.Ignores(r, column) && !x.NamesSender(r, column) {
@@ -34,6 +46,19 @@ func (s *Story) IdleColumns(shown []*Step) map[datalog.RelID][]int {
 		}
 	}
 	return idle
+}
+
+// longMessage is the least number of values, besides the receiver and the sender, at which a label takes several lines.
+const longMessage = 5
+
+func (x *Index) isLong(r datalog.RelID) bool {
+	values := 0
+	for column := 1; column < x.Program.Relations[r].Arity(); column++ {
+		if !x.NamesSender(r, column) {
+			values++
+		}
+	}
+	return values >= longMessage
 }
 
 // rulesBehind returns the rules of some steps, of the conflict, and of all that they read.
@@ -103,7 +128,7 @@ func (s *Story) comparedMessages(shown []*Step) map[datalog.RelID][]datalog.Fact
 	messages := map[datalog.RelID][]datalog.Fact{}
 	for _, m := range shown {
 		r := m.Tuple.Relation
-		if (m.Kind != Message && m.Kind != Handle) || s.Index.Stored[r] {
+		if m.Kind != Message && m.Kind != Handle {
 			continue
 		}
 		messages[r] = append(messages[r], m.Tuple)

@@ -111,12 +111,14 @@ func (s *Story) setSlice(slice []*Moment) {
 type state struct {
 	node     string
 	relation datalog.RelID
+	foreign  bool // see [ownParts]
 }
 
 // slicer computes a closed set of handlers. With a handler, the set has those on which it depends, and
 // every earlier change of the state that it reads or writes. A reader can thus follow each value.
 type slicer struct {
 	builder *builder
+	own     *ownParts
 	owner   map[*Step]*Moment
 	// writers are the handlers that change some state, by time, without those that keepHistory has kept.
 	writers map[state][]*Moment
@@ -124,12 +126,13 @@ type slicer struct {
 }
 
 // closure returns the closed slice of some moments, and the number of steps and receipts outside it.
-// That of a short run has all handlers except those of the collateral exchanges.
+// That of a short run has all handlers except the foreign ones, and those of the collateral exchanges.
 func (b *builder) closure(moments []*Moment, long bool) (slice []*Moment, omitted int) {
 	x := &slicer{builder: b, owner: map[*Step]*Moment{}, writers: map[state][]*Moment{}, kept: map[*Moment]bool{}}
+	x.own = b.findOwnParts()
 	handlers := make([][]*Moment, len(moments))
 	for i, m := range moments {
-		handlers[i] = b.handlersOf(m)
+		handlers[i] = b.handlersOf(m, x.own)
 		for _, h := range handlers[i] {
 			x.index(h)
 		}
@@ -188,7 +191,7 @@ func (x *slicer) index(h *Moment) {
 	for _, s := range h.Steps {
 		x.owner[s] = h
 		if s.IsChange() || s.Still().Overrides {
-			key := state{x.builder.NodeOf(s.Tuple), s.Tuple.Relation}
+			key := state{x.builder.NodeOf(s.Tuple), s.Tuple.Relation, x.own.isForeign(s.Tuple)}
 			x.writers[key] = append(x.writers[key], h)
 		}
 	}
@@ -223,11 +226,17 @@ func (x *slicer) keepHistory(pattern datalog.Fact, until int) {
 		nodes = append(nodes, x.builder.Run.Nodes()...)
 	}
 	for _, node := range nodes {
-		key := state{node, pattern.Relation}
-		for len(x.writers[key]) > 0 && x.writers[key][0].Time <= until {
-			h := x.writers[key][0]
-			x.writers[key] = x.writers[key][1:]
-			x.keep(h)
+		x.keepWriters(state{node, pattern.Relation, false}, until)
+		if x.own.mayBeForeign(pattern) {
+			x.keepWriters(state{node, pattern.Relation, true}, until)
 		}
+	}
+}
+
+func (x *slicer) keepWriters(key state, until int) {
+	for len(x.writers[key]) > 0 && x.writers[key][0].Time <= until {
+		h := x.writers[key][0]
+		x.writers[key] = x.writers[key][1:]
+		x.keep(h)
 	}
 }

@@ -88,6 +88,8 @@ type builder struct {
 	firsts    map[*Step]*Step   // the representative of each step in the whole run
 	refusedIn map[*Step][]*Step // by message, the steps that refuse or ignore it
 
+	parts *facts.Partitions // nil until a slice needs them
+
 	rerunWork  meter.Work // see [Tell]
 	longerRuns meter.Work // the work of mayRecover so far
 }
@@ -197,6 +199,17 @@ func (s *Story) Shown(level int) (list []*Step) {
 		}
 	}
 	return list
+}
+
+// AfterCrash returns the first step of the conflict of a safety violation that a node takes after its crash, or nil.
+func (s *Story) AfterCrash() *Step {
+	for _, step := range s.Steps {
+		isOwn := step.Conflict && step.Kind == Gain && s.Index.NodeOf(step.Tuple) == step.Node
+		if isOwn && !s.builder.progress() && s.Outcome == nil && s.Index.CrashedBefore(step.Node, step.Time) {
+			return step
+		}
+	}
+	return nil
 }
 
 // MaxLevel returns the level at which [Story.Shown] leaves out only hidden steps.

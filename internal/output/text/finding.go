@@ -122,7 +122,25 @@ func caveats(s Subject, f verify.Finding, why Explained) string {
 		why.mayClear = false // a longer run has not cleared it
 	}
 	run, last := cmp.Or(why.Run, f.Run), lastViolation(f)
-	return separation(run, last) + merge(s, run, last) + outlook(s, f, why)
+	notes := separation(run, last) + merge(s, run, last) + outlook(s, f, why)
+	if note := AfterCrash(why.Cause); note != "" {
+		notes += note + "\n"
+	}
+	return notes
+}
+
+// AfterCrash explains a violation of safety in which a node acts after its crash, or returns "". The cause may be nil.
+func AfterCrash(c *cause.Cause) string {
+	if c == nil {
+		return ""
+	}
+	step := c.Story.AfterCrash()
+	if step == nil {
+		return ""
+	}
+	return fmt.Sprintf("%s acts at time %d, after its crash: as in the LDFI paper, a crashed node still computes, but cannot send.\n"+
+		"To exclude that, add `notin crash(_, N, _)` to the invariant, where N is the node of %s.",
+		step.Node, step.Time, c.Story.Run.Program().SourceName(step.Tuple.Relation))
 }
 
 // explainedFirst orders violations to match their cause, which may be nil or the caller's own.

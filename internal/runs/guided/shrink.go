@@ -136,10 +136,22 @@ func (s *Search) withoutCrashes(ctx context.Context, c *candidate) *candidate {
 	if !c.needsCrashedNode {
 		return c
 	}
-	f := *c.Finding
-	f.Faults = slices.DeleteFunc(slices.Clone(f.Faults), func(g failure.Fault) bool { return g.Kind == failure.Crash })
-	if muted := s.replay(f, c.rounds, leeway{muted: c.Faults.Of(failure.Crash)}, nil); muted != nil {
-		return s.prune(ctx, muted)
+	return cmp.Or(s.muted(ctx, *c.Finding, c.rounds), c)
+}
+
+// WithLossesForCrashes returns a violation in which the messages of the crashed nodes of a finding are only lost, or nil.
+func (s *Search) WithLossesForCrashes(ctx context.Context, f Finding) *Finding {
+	if c := s.muted(ctx, f, f.EOT); c != nil {
+		return c.Finding
 	}
-	return c
+	return nil
+}
+
+func (s *Search) muted(ctx context.Context, f Finding, rounds int) *candidate {
+	crashes := f.Faults.Of(failure.Crash)
+	f.Faults = slices.DeleteFunc(slices.Clone(f.Faults), func(g failure.Fault) bool { return g.Kind == failure.Crash })
+	if c := s.replay(f, rounds, leeway{muted: crashes}, nil); c != nil {
+		return s.prune(ctx, c)
+	}
+	return nil
 }

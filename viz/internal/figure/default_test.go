@@ -62,7 +62,9 @@ never("gap", F) :- accepted(F, _, 1), now(F, 4), F == "g";`
 
 func TestValuesHaveNamesUnlessNoRuleNeedsThem(t *testing.T) {
 	_, text := outlineText(t, runOf(t, offers, "", 5))
-	checkText(t, text, "offer(term 7, index 1)|accepted(term 7, index 1)|!offer(term 7, index 1, load")
+	checkText(t, text, "accepted(term 7, index 1)|offer|!offer(") // the box has the values that a rule needs
+	chart := visibleText(figure.Chart(tell(t, runOf(t, offers, "", 5)), column))
+	checkText(t, chart, "offer(term 7, index 1)|!offer(term 7, index 1, load")
 
 	// Without their loads, these two offers would look the same.
 	s := tell(t, runOf(t, offers, "Second=1", 5))
