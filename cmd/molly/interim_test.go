@@ -5,8 +5,12 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"molly/internal/base/meter"
@@ -103,4 +107,37 @@ func compacted(t *testing.T, text string) (all bytes.Buffer) {
 		_ = json.Compact(&all, document) // it is valid
 	}
 	return all
+}
+
+// Once prove has a finished part, an interrupt prints it and leaves its certificate, even if the search does not stop.
+func TestAnInterruptKeepsAProvedPart(t *testing.T) {
+	tier.Second(t, "proves the safety of a large spec")
+	const spec = "testdata/interim/unsettled.ded"
+	file := filepath.Join(t.TempDir(), "part.cert")
+	var stdout bytes.Buffer
+	tool := newTool(process.New("molly", nil, &stdout, io.Discard))
+	ctx, interrupt := meter.WithLimit(t.Context(), 30*meter.Second) // a failure must not hang
+	defer interrupt()
+	var abandoned []byte
+	var once sync.Once
+	parent := ctx
+	ctx = meter.With(ctx, func(work meter.Work) {
+		meter.Charge(parent, work)
+		if _, err := os.Stat(file); err == nil {
+			once.Do(func() { abandoned, _, _ = tool.Backstop.Result(context.Canceled) })
+			interrupt()
+		}
+	})
+	tool.Supervise(ctx, func(context.Context) int {
+		return tool.Execute(tool.rootCommand(), []string{"prove", spec, "-D", "MaxView=1", "--certificate", file}, classify)
+	}, tool.Abandon)
+	isProved := regexp.MustCompile(`(?m)^validity +proved`)
+	if !isProved.Match(abandoned) || !isProved.Match(stdout.Bytes()) {
+		t.Errorf("the invariant is not proved in both results:\n%s\n%s", abandoned, &stdout)
+	}
+	var checked bytes.Buffer
+	run([]string{"check-certificate", file, spec, "-D", "MaxView=1"}, nil, &checked, io.Discard)
+	if !strings.HasPrefix(checked.String(), `valid only for "a committed operation is lost"`) {
+		t.Errorf("check-certificate prints:\n%s", &checked)
+	}
 }
