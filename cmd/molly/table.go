@@ -199,8 +199,7 @@ func (r *tableRun) writeTable(out *bytes.Buffer, documents map[int]grid.Searched
 	case cli.JSON:
 		return wire.Encode(out, r.table.Document(documents, certificate))
 	case cli.LaTeX:
-		p := r.program
-		return r.table.WriteLaTeX(out, text.Subject{Files: p.Files, Define: p.Define, Program: p.Datalog(), Selected: p.Selected()}.Title())
+		return r.table.WriteLaTeX(out)
 	}
 	return r.table.WriteText(out, r.style)
 }

@@ -79,7 +79,7 @@ func (r *report) cell() grid.Result {
 	if r.verdict.Grade() != verify.GradePass {
 		return grid.Result{Verdict: grid.Inconclusive, Reason: reasonOf(stated)}
 	}
-	result := grid.Result{Verdict: grid.Certified, Scope: stated.Covered(), Proof: r.Choice.WholeProof()}
+	result := grid.Result{Verdict: grid.Certified, Summary: stated, Proof: r.Choice.WholeProof()}
 	result.Claim = decide.ClaimOfSearch(r.Choice, r.Datalog(), r.verdict, r.Outcomes)
 	if result.Proof != nil {
 		result.Verdict = grid.Proved
@@ -144,7 +144,7 @@ func cellOfProof(e *session, proof text.Proof) grid.Result {
 		return grid.Result{Verdict: grid.Inconclusive, Weak: true}
 	}
 	theorem := decide.Stated(e.Datalog(), proof.Result)
-	return grid.Result{Verdict: grid.Proved, Proof: proof.Result, Claim: theorem.Claim, Scope: stated.Covered()}
+	return grid.Result{Verdict: grid.Proved, Proof: proof.Result, Claim: theorem.Claim, Summary: stated}
 }
 
 // reasonOf returns the first line of a result that is no pass, and its main obstacle.

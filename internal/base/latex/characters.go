@@ -33,6 +33,7 @@ func Source(r rune) string {
 var signs = map[rune]string{
 	'→': `$\rightarrow$`, '←': `$\leftarrow$`, '↑': `$\uparrow$`, '↓': `$\downarrow$`,
 	'≤': `$\leq$`, '≥': `$\geq$`, '≠': `$\neq$`, '×': `$\times$`, '−': `$-$`, '·': `$\cdot$`,
+	'✓': `$\surd$`,
 	'¬': `$\neg$`, '∨': `$\vee$`, '∧': `$\wedge$`, 'Δ': `$\Delta$`, '∞': `$\infty$`, '′': `$'$`,
 	'…': `\ldots{}`, '†': `\dag{}`, '•': `$\bullet$`, '«': `$\ll$`, '»': `$\gg$`, '\u00a0': `~`,
 	'–': `--`, '—': `---`, '‘': "{`}", '’': `{'}`, '“': "``", '”': `''`,

@@ -13,6 +13,8 @@ type Table struct {
 	Rows [][]string
 	// Aligned sets the other cells in a fixed-width font, so that their characters line up.
 	Aligned bool
+	// Spanning, if not empty, is a heading above all columns but the first. The columns are then centred.
+	Spanning string
 }
 
 // The sizes of a table, in points. It is set in 8 points, at which Computer Modern has an em of 8.5.
@@ -40,8 +42,12 @@ func Scientific(number string) string {
 	if _, err := strconv.ParseUint(exponent, 10, 64); err != nil {
 		return number
 	}
-	raise := func(digit rune) rune { return []rune("⁰¹²³⁴⁵⁶⁷⁸⁹")[digit-'0'] }
-	return mantissa + "×10" + strings.Map(raise, exponent)
+	return mantissa + "×10" + Raised(exponent)
+}
+
+// Raised rewrites decimal digits as superscripts.
+func Raised(digits string) string {
+	return strings.Map(func(digit rune) rune { return []rune("⁰¹²³⁴⁵⁶⁷⁸⁹")[digit-'0'] }, digits)
 }
 
 // String writes the table so that it fits a column of 84 mm, and needs no package. Long cells wrap. If
@@ -151,16 +157,25 @@ func (t Table) wrapped(columns []int) []float64 {
 func (t Table) writeBlock(b *strings.Builder, columns []int) {
 	widths, format, end := t.wrapped(columns), "", `\\`
 	for _, width := range widths {
-		if width == 0 {
-			format += "l"
-		} else {
+		switch {
+		case width > 0:
 			format += fmt.Sprintf(`p{%.3f\linewidth}`, width/columnOfPaper)
+		case t.Spanning != "":
+			format += "c"
+		default:
+			format += "l"
 		}
 	}
 	if widths[len(widths)-1] > 0 {
 		end = `\tabularnewline` // \raggedright redefines \\
 	}
-	fmt.Fprintf(b, "\\noindent\\begin{tabular}{@{}%s@{}}\n\\hline\n", format)
+	if t.Spanning == "" {
+		fmt.Fprintf(b, "\\noindent\\begin{tabular}{@{}%s@{}}\n\\hline\n", format)
+	} else {
+		fmt.Fprintf(b, "\\centering\\def\\arraystretch{1.2}\\begin{tabular}{%s}\n\\hline\n", format)
+		fmt.Fprintf(b, "& \\multicolumn{%d}{c}{%s} \\\\\n", len(columns)-1, escape(t.Spanning))
+		fmt.Fprintf(b, "\\cline{2-%d}\n", len(columns))
+	}
 	for row, cells := range t.Rows {
 		var line []string
 		for i, column := range columns {

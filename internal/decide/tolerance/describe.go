@@ -177,7 +177,12 @@ func (r *Result) DescribeViolation(row *Row) []string {
 }
 
 // Notes returns sentences that qualify the table.
-func (r *Result) Notes() (list []string) {
+func (r *Result) Notes() []string { return r.notes("; see molly help cookbook") }
+
+// PrintedNotes is [Result.Notes] for a paper, whose reader has no help pages.
+func (r *Result) PrintedNotes() []string { return r.notes("") }
+
+func (r *Result) notes(recipes string) (list []string) {
 	if r.Inconclusive != "" {
 		list = append(list, "Inconclusive: "+r.Inconclusive+".")
 	} else if r.Unproved(r.Own()) {
@@ -198,7 +203,7 @@ func (r *Result) Notes() (list []string) {
 		list = append(list, "A restart loses the initial facts of "+strings.Join(lost, ", ")+
 			", so a restarted node may take no further part.")
 	}
-	return slices.Concat(list, r.missingRows(), r.missingProofs())
+	return slices.Concat(list, r.missingRows(recipes), r.missingProofs())
 }
 
 // doubtsOfRows describes each kind of doubt that only some rows have, in the first of them.
@@ -215,7 +220,7 @@ func (r *Result) doubtsOfRows() (list []string) {
 
 // missingRows names the assumptions without a row that a row that holds rests on. The combination
 // covers a crash between sends if it has both crashes and loss.
-func (r *Result) missingRows() []string {
+func (r *Result) missingRows(recipes string) []string {
 	var kinds []string
 	for _, row := range r.Rows {
 		if !row.Verdict.Holds() || !slices.Equal(row.Nodes, r.Nodes) {
@@ -230,7 +235,7 @@ func (r *Result) missingRows() []string {
 		return nil
 	}
 	slices.Sort(kinds)
-	return []string{"Not covered by the rows that hold: " + strings.Join(slices.Compact(kinds), ", ") + "; see molly help cookbook."}
+	return []string{"Not covered by the rows that hold: " + strings.Join(slices.Compact(kinds), ", ") + recipes + "."}
 }
 
 // missingProofs explains why rows are certified instead of proved.

@@ -128,9 +128,16 @@ func (t *trial) table() {
 		t.readCells(text, readText(text.stdout), d, conditions)
 	}
 	if text, finished := t.repeat(r, "--format=latex"); finished {
-		t.readCells(text, readTypeset(text.stdout), d, conditions)
+		// The axes and the failure model of a typeset table state the timing of its proofs.
+		isTiming := func(c condition) bool { return strings.HasPrefix(string(c), "the proof is for this timing") }
+		t.readCells(text, readTypeset(verdictMarks.Replace(text.stdout)), d, slices.DeleteFunc(conditions, isTiming))
 	}
 }
+
+// verdictMarks spells out the cells of a typeset table.
+var verdictMarks = strings.NewReplacer(
+	`& ($\surd$)`, "& certified", `& $\surd$`, "& proved", `& $\times$`, "& counterexample", "& ?", "& inconclusive",
+)
 
 // checkCell compares a cell with the command for its values, and returns the conditions of a pass.
 func (t *trial) checkCell(table result, command []string, d tableDocument, cell tableCell) []condition {

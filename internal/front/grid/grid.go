@@ -48,11 +48,11 @@ type Problem struct {
 // Result is the outcome of the search for one cell.
 type Result struct {
 	Verdict Verdict
-	Claim   *claim.Claim  // of a pass, or nil
-	Scope   []summary.Row // of a pass
-	Proof   *prove.Result // nil unless the verdict is Proved
-	Failure *Failure      // of a counterexample
-	Reason  string        // why the verdict is Inconclusive
+	Claim   *claim.Claim     // of a pass, or nil
+	Summary *summary.Summary // of a pass
+	Proof   *prove.Result    // nil unless the verdict is Proved
+	Failure *Failure         // of a counterexample
+	Reason  string           // why the verdict is Inconclusive
 	// Weak marks an inconclusive cell that would pass alone, although an invariant is vacuous or only claims were
 	// checked. One verdict for all cells would hide that.
 	Weak bool

@@ -21,9 +21,9 @@ const claimRow summary.Topic = "Claim"
 // conditions returns those of a pass. With two axes, a cell has no room for its claim, which then comes first.
 func (t *Table) conditions(c Cell) []summary.Row {
 	if len(t.Axes) == 1 {
-		return c.Scope
+		return c.Summary.Covered()
 	}
-	return append([]summary.Row{{Topic: claimRow, Statements: []summary.Statement{{Text: c.Claim.Short()}}}}, c.Scope...)
+	return append([]summary.Row{{Topic: claimRow, Statements: []summary.Statement{{Text: c.Claim.Short()}}}}, c.Summary.Covered()...)
 }
 
 func hasRow(rows []summary.Row, row summary.Row) bool {
@@ -76,19 +76,19 @@ func (t *Table) ownStatements(c Cell, shared []summary.Row) (list []summary.Stat
 	}
 	for _, row := range t.conditions(c) {
 		if !hasRow(shared, row) {
-			list = append(list, summary.Statement{Text: string(row.Topic) + ": " + joined(row, "; ")})
+			list = append(list, summary.Statement{Text: string(row.Topic) + ": " + joined(row)})
 		}
 	}
 	return list
 }
 
 // joined returns the statements of a row as one phrase.
-func joined(row summary.Row, separator string) string {
+func joined(row summary.Row) string {
 	var texts []string
 	for _, statement := range row.Statements {
 		texts = append(texts, strings.TrimSuffix(statement.Text, "."))
 	}
-	return strings.Join(texts, separator)
+	return strings.Join(texts, "; ")
 }
 
 func (c Cell) explanation() string { return cmp.Or(c.Remark, c.Reason) }

@@ -3,11 +3,9 @@ package grid
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 
-	"molly/internal/base/latex"
 	"molly/internal/decide"
 	"molly/internal/output/text"
 	"molly/internal/output/wire"
@@ -95,26 +93,6 @@ func (t *Table) writeNextStep(b *strings.Builder) {
 	} else if cell.Verdict == Inconclusive {
 		fmt.Fprintf(b, "\nFor the whole result of a cell, give single values, as in %s\n", t.Axes.flags(cell.Point))
 	}
-}
-
-// WriteLaTeX writes the table for a column of 84 mm, with its conditions below. title names the spec with the
-// constants that do not vary.
-func (t *Table) WriteLaTeX(w io.Writer, title string) error {
-	notes := t.notes()
-	paragraphs := []string{"Spec: " + title + "."}
-	if i := t.Axes.index(Size); i >= 0 {
-		paragraphs[0] += " The size is the number of nodes in the role " + t.Axes[i].Name + "."
-	}
-	for _, row := range notes.rows {
-		if slices.Contains(notes.marks, string(row.Topic)) { // its statements have their own topics
-			paragraphs = append(paragraphs, fmt.Sprintf("%s %s.", row.Topic, joined(row, ". ")))
-		} else {
-			paragraphs = append(paragraphs, fmt.Sprintf("%s: %s.", row.Topic, joined(row, "; ")))
-		}
-	}
-	table := latex.Table{Rows: t.matrix(notes.marks)}
-	_, err := fmt.Fprintf(w, "%% %s: %s\n%s%s", t.Verdict(), strings.ReplaceAll(t.Sentence(), "\n", " "), table, latex.Notes(paragraphs))
-	return err
 }
 
 // Searched has the document of the search for one cell. At most one field is set.

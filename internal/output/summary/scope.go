@@ -57,7 +57,13 @@ func (t Topic) Warns() bool {
 }
 
 // Statement is a phrase, and optionally a command that goes below it.
-type Statement struct{ Text, Command string }
+type Statement struct {
+	Text, Command string
+
+	advice string // what the user can try; [Scope.Rows] appends it to Text
+	// isModel marks a statement that follows from the nodes and the failure model, which a table words from their values.
+	isModel bool
+}
 
 // Row has the statements of one topic.
 type Row struct {
@@ -72,6 +78,15 @@ func (s *Scope) Remove(topics ...Topic) {
 	}
 }
 
+// RemoveAdvice deletes the hints at flags and help pages, which the reader of a paper cannot use.
+func (s *Scope) RemoveAdvice() {
+	for _, list := range s.statements {
+		for i := range list {
+			list[i].advice = ""
+		}
+	}
+}
+
 // Add adds a statement without a command.
 func (s *Scope) Add(topic Topic, format string, args ...any) {
 	s.AddCommand(topic, fmt.Sprintf(format, args...), "")
@@ -79,10 +94,19 @@ func (s *Scope) Add(topic Topic, format string, args ...any) {
 
 // AddCommand adds a statement, unless its topic has it already.
 func (s *Scope) AddCommand(topic Topic, text, command string) {
+	s.add(topic, Statement{Text: text, Command: command})
+}
+
+// addModel adds a statement about the nodes or the failure model.
+func (s *Scope) addModel(topic Topic, format string, args ...any) {
+	s.add(topic, Statement{Text: fmt.Sprintf(format, args...), isModel: true})
+}
+
+func (s *Scope) add(topic Topic, added Statement) {
 	if s.statements == nil {
 		s.statements = map[Topic][]Statement{}
 	}
-	if added := (Statement{text, command}); !slices.Contains(s.statements[topic], added) {
+	if !slices.Contains(s.statements[topic], added) {
 		s.statements[topic] = append(s.statements[topic], added)
 	}
 }
@@ -91,7 +115,10 @@ func (s *Scope) AddCommand(topic Topic, text, command string) {
 // exclusions are joined.
 func (s *Scope) Rows(topics ...Topic) (rows []Row) {
 	for _, topic := range topics {
-		list := s.statements[topic]
+		var list []Statement
+		for _, statement := range s.statements[topic] {
+			list = append(list, Statement{Text: statement.Text + statement.advice, Command: statement.Command})
+		}
 		if list == nil {
 			continue
 		}
@@ -113,9 +140,9 @@ const DefaultApplies = "No invariant is stated, so the default applies: " +
 
 // model states the instance of a program that was checked. bounds is nil for runs of any length.
 func (s *Scope) model(program *datalog.Program, nodes []string, bounds *failure.Spec, outcomes verify.Outcomes) {
-	s.Add(ModelRow, "nodes %s", roles.List(nodes))
+	s.addModel(ModelRow, "nodes %s", roles.List(nodes))
 	if bounds != nil {
-		s.Add(ModelRow, "%s, bounds %v", numeral.Count(bounds.EOT, "round"), roles.WithRanges(*bounds))
+		s.addModel(ModelRow, "%s, bounds %v", numeral.Count(bounds.EOT, "round"), roles.WithRanges(*bounds))
 	}
 	if limits := counter.Limits(program); limits != nil {
 		s.Add(ModelRow, "limited to %s", strings.Join(limits, ", "))
@@ -129,8 +156,12 @@ func (s *Scope) model(program *datalog.Program, nodes []string, bounds *failure.
 }
 
 func (s *Scope) assume(format string, args ...any) {
-	s.Assumed = append(s.Assumed, fmt.Sprintf(format, args...))
-	s.Add(AssumedRow, format, args...)
+	s.addAssumption(Statement{Text: fmt.Sprintf(format, args...)})
+}
+
+func (s *Scope) addAssumption(assumed Statement) {
+	s.Assumed = append(s.Assumed, assumed.Text+assumed.advice)
+	s.add(AssumedRow, assumed)
 }
 
 // exclude adds the cutoffs, the kinds of faults and the sizes that a scope leaves out.
@@ -139,7 +170,8 @@ func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []str
 	s.Cutoffs = claim.Cutoffs(program, spec)
 	times, counts := claim.Limits(program, spec)
 	for _, limit := range counts {
-		s.Add(InputsRow, "%v, which can hide a bug (try \"up to %d times\")", limit, limit.Times+1)
+		advice := fmt.Sprintf(", which can hide a bug (try \"up to %d times\")", limit.Times+1)
+		s.add(InputsRow, Statement{Text: fmt.Sprint(limit), advice: advice})
 	}
 	for _, cutoff := range times {
 		s.Add(ExcludedRow, "%s", cutoff)
@@ -149,10 +181,10 @@ func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []str
 		s.Add(ExcludedRow, "larger limits")
 	}
 	if builtIn := slices.DeleteFunc(slices.Clone(kinds), tolerance.HasRecipe); len(builtIn) > 0 {
-		s.Add(ExcludedRow, "%s", strings.Join(builtIn, ", "))
+		s.addModel(ExcludedRow, "%s", strings.Join(builtIn, ", "))
 	}
 	if modeled := slices.DeleteFunc(slices.Clone(kinds), HasToleranceRow); len(modeled) > 0 {
-		s.Add(ExcludedRow, "%s (see molly help cookbook)", strings.Join(modeled, ", "))
+		s.add(ExcludedRow, Statement{Text: strings.Join(modeled, ", "), advice: " (see molly help cookbook)", isModel: true})
 	}
 }
 

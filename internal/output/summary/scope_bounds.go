@@ -52,7 +52,7 @@ func ScopeOf(r Pass) Scope {
 	var s Scope
 	spec := roles.Abbreviate(r.Program, r.Spec)
 	s.model(r.Program, r.Nodes, &spec, r.Outcomes)
-	s.Add(FaultsRow, "%s", roles.RangesIn(spec.DescribeOn(r.Nodes), spec))
+	s.addModel(FaultsRow, "%s", roles.RangesIn(spec.DescribeOn(r.Nodes), spec))
 	if r.Choice != nil && r.Choice.Theorems != nil {
 		s.Add(ExcludedRow, "longer runs, except as proved below")
 	} else {

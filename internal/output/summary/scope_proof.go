@@ -18,7 +18,7 @@ func ScopeOfProof(program *datalog.Program, t *decide.Theorem) Scope {
 	var s Scope
 	o := t.Proof.Options
 	s.model(program, o.Nodes, nil, o.Outcomes)
-	s.Add(FaultsRow, "%s", claim.Faults(program, roles.WithRanges(o.Spec)))
+	s.addModel(FaultsRow, "%s", claim.Faults(program, roles.WithRanges(o.Spec)))
 	s.proofLimits(program, t)
 	if t.Proof.Invariant != nil {
 		s.provedBounds(t.Proof.Recovery)
@@ -33,7 +33,7 @@ func (s *Scope) proofLimits(program *datalog.Program, t *decide.Theorem) {
 	o, extent := t.Proof.Options, t.Claim.Extent()
 	s.AlsoCovered = t.Claim.AlsoCovered()
 	if s.AlsoCovered != nil {
-		s.Add(FaultsRow, "the proof also covers %s", strings.Join(s.AlsoCovered, "; "))
+		s.addModel(FaultsRow, "the proof also covers %s", strings.Join(s.AlsoCovered, "; "))
 	}
 	if excluded := t.Claim.BeyondCaps(); excluded != "" {
 		s.Add(ExcludedRow, "%s", excluded)
@@ -42,7 +42,7 @@ func (s *Scope) proofLimits(program *datalog.Program, t *decide.Theorem) {
 		s.assume("crashes stop too, so the protocol has time to react to them.")
 	}
 	if timing := t.Claim.Timing(); timing != nil {
-		s.assume("the proof is for this timing: %s.", strings.Join(timing, ", "))
+		s.addAssumption(Statement{Text: "the proof is for this timing: " + strings.Join(timing, ", ") + ".", isModel: true})
 	}
 	switch {
 	case !extent.AnyNetwork:

@@ -54,9 +54,29 @@ type Subject struct {
 func (s *Summary) FirstLine() string { return s.Keyword + ": " + s.Sentence }
 
 // Covered returns the rows that state what the result covers.
-func (s *Summary) Covered() []Row {
-	return s.Rows(ModelRow, FaultsRow, InputsRow, AssumedRow, ExcludedRow,
-		RecoveryRow, ProvedRow, CertifiedRow, ShallowRow, SampledRow)
+func (s *Summary) Covered() []Row { return s.Rows(coveredTopics...) }
+
+var coveredTopics = []Topic{
+	ModelRow, FaultsRow, InputsRow, AssumedRow, ExcludedRow, RecoveryRow, ProvedRow, CertifiedRow, ShallowRow, SampledRow,
+}
+
+// Condition is one phrase of [Summary.Covered].
+type Condition struct {
+	Topic Topic
+	Text  string
+}
+
+// Conditions returns the phrases of [Summary.Covered] for a paper. They have no advice, and omit the nodes, the
+// bounds, the failure model and [Scope.NotCovered], which the caller must state.
+func (s *Summary) Conditions() (list []Condition) {
+	for _, topic := range coveredTopics {
+		for _, statement := range s.statements[topic] {
+			if !statement.isModel {
+				list = append(list, Condition{topic, statement.Text})
+			}
+		}
+	}
+	return list
 }
 
 // Remarks returns the rows that follow the properties.

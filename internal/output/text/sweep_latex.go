@@ -40,7 +40,7 @@ func SweepLaTeX(w io.Writer, s Subject, o sweep.Options, r *sweep.Result) error 
 	if len(paths.Rows) > 1 {
 		p.printf("%s", paths)
 	}
-	notes = append(notes, asSentences(sweepConditions(s, r))...)
+	notes = append(notes, asSentences(printedConditions(sweepPasses(s, r)))...)
 	if grid {
 		notes = append(notes, gridLegend[0], sentence(strings.Join(gridSigns, "; ")), gridCaveat)
 	}

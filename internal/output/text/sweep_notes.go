@@ -34,17 +34,17 @@ var (
 // the bounds.
 func SweepConditions(w io.Writer, style Style, s Subject, r *sweep.Result) error {
 	p := &printer{Style: style, w: w}
-	p.rows(sweepConditions(s, r))
+	p.rows(mergeConditions(sweepPasses(s, r)))
 	p.printf("\n")
 	p.wrapf("", "%s", boundsLegend)
 	return p.err
 }
 
-func sweepConditions(s Subject, r *sweep.Result) []summary.Row {
+// sweepPasses returns the last certified cells, and the number of all results.
+func sweepPasses(s Subject, r *sweep.Result) (passes []namedPass, results int) {
 	if !s.isChecked() {
-		return nil
+		return nil, 0
 	}
-	var passes []namedPass
 	others := 0 // the paths that end without a pass
 	for _, v := range r.Variants {
 		for _, path := range v.Paths {
@@ -57,7 +57,7 @@ func sweepConditions(s Subject, r *sweep.Result) []summary.Row {
 			passes = append(passes, passOf(name, s, v, c))
 		}
 	}
-	return mergeConditions(passes, len(passes)+others)
+	return passes, len(passes) + others
 }
 
 // namedPass has the conditions of a certified cell.
@@ -107,6 +107,14 @@ func mergeConditions(passes []namedPass, results int) (rows []summary.Row) {
 		}
 	}
 	return rows
+}
+
+// printedConditions is mergeConditions for a paper.
+func printedConditions(passes []namedPass, results int) []summary.Row {
+	for _, pass := range passes {
+		pass.RemoveAdvice()
+	}
+	return mergeConditions(passes, results)
 }
 
 // asSentences returns a paragraph for each statement.

@@ -42,7 +42,7 @@ func SweepTable(w io.Writer, style Style, specs []SweptSpec, o sweep.Options) er
 		}
 		p.printf("%s\n", line)
 	}
-	p.rows(t.conditions)
+	p.rows(append(mergeConditions(t.passes, len(specs)), t.notes...))
 	p.printf("\n")
 	for _, paragraph := range t.legend {
 		p.wrapf("", "%s", paragraph)
@@ -58,15 +58,17 @@ func SweepTableLaTeX(w io.Writer, specs []SweptSpec, o sweep.Options) error {
 		scenarios := &row[len(row)-1]
 		*scenarios = latex.Scientific(*scenarios)
 	}
-	p.printf("%s%s", latex.Table{Rows: t.cells}, latex.Notes(slices.Concat(asSentences(t.conditions), t.legend)))
+	conditions := append(printedConditions(t.passes, len(specs)), t.notes...)
+	p.printf("%s%s", latex.Table{Rows: t.cells}, latex.Notes(slices.Concat(asSentences(conditions), t.legend)))
 	return p.err
 }
 
 // sweepTable is the content of a table of specs in any format.
 type sweepTable struct {
-	cells      [][]string // the first row is the header
-	conditions []summary.Row
-	legend     []string
+	cells  [][]string // the first row is the header
+	passes []namedPass
+	notes  []summary.Row
+	legend []string
 }
 
 func newSweepTable(specs []SweptSpec, o sweep.Options) sweepTable {
@@ -100,7 +102,7 @@ func newSweepTable(specs []SweptSpec, o sweep.Options) sweepTable {
 			notes.Add(summary.NoteRow, "%s: %s", name, note)
 		}
 	}
-	t.conditions = append(mergeConditions(passes, len(specs)), notes.Rows(summary.NoteRow)...)
+	t.passes, t.notes = passes, notes.Rows(summary.NoteRow)
 	t.legend = append(results.legend(o.MaxEOT),
 		"Each spec was swept with EOT up to "+strconv.Itoa(o.MaxEOT)+" and "+crashes+
 			". The bounds are the first broken ones, or else the last certified ones. Scenarios counts the "+

@@ -54,7 +54,7 @@ func ToleranceLaTeX(w io.Writer, specs []Tolerated) error {
 		return p.err
 	}
 	t := specs[0]
-	p.printf("%s%s", latex.Table{Rows: t.cells()}, latex.Notes(append(t.Table.Introduction(), t.Table.Notes()...)))
+	p.printf("%s%s", latex.Table{Rows: t.cells()}, latex.Notes(append(t.Table.Introduction(), t.Table.PrintedNotes()...)))
 	for _, row := range t.breaks() {
 		p.latexComments(row.Name + ": " + t.Command(row))
 	}
