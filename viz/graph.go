@@ -28,11 +28,12 @@ const (
 
 // GraphNode is a node of a graph.
 type GraphNode struct {
-	Kind  GraphKind
-	Label string
-	Title string // the full description, for tooltips
-	Place string // the node of the system at which it is located, or ""
-	Time  int
+	Kind     GraphKind
+	Label    string
+	Relation string // of a goal, or of the head of a rule, in the program; or ""
+	Title    string // the full description, for tooltips
+	Place    string // the node of the system at which it is located, or ""
+	Time     int
 	// Absent marks a goal that does not hold, or a rule that does not fire.
 	Absent bool
 	// Cut marks a goal or step that faults removed. Late marks a delayed or duplicated message.

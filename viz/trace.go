@@ -77,6 +77,8 @@ type Change struct {
 	Time int
 	Kind ChangeKind
 	Text string
+	// Relation and Tuple identify the changed tuple in Dedalus, whatever its Text. They can be "".
+	Relation, Tuple string
 	// Violating highlights state that violates the invariant.
 	Violating bool
 }
@@ -107,6 +109,7 @@ type Message struct {
 	Label    string
 	Detail   string // the payload, such as the arguments
 	From, To string // nodes of the trace
+	Relation string // in the program, whatever its Label; or ""
 	Tuple    string // the Dedalus tuple without a time, or ""
 	Sent     int
 	// Arrives is the arrival time, or the intended arrival time of a lost message.
@@ -149,9 +152,10 @@ type Outage struct {
 
 // Input is an optional input that occurs in this execution.
 type Input struct {
-	Node string // "" if it is not located at a node
-	Time int
-	Text string
+	Node     string // "" if it is not located at a node
+	Time     int
+	Text     string
+	Relation string // in the program, or ""
 	// Fault marks a fault at the node, such as a clock change, instead of an input.
 	Fault bool
 }

@@ -126,6 +126,9 @@ func (t *tool) drawFigure(outer *cobra.Command, lines []storedLine, redirected b
 		if outer.Flags().Changed(flag.Name) && !strings.Contains(flag.Usage, "repeatable") {
 			return nil
 		}
+		if flag.Name == "fold" && value == "0" { // earlier releases accepted this form of --full
+			return c.Flags().Set("full", "true")
+		}
 		return c.Flags().Set(flag.Name, value)
 	}
 	var unsafe error // applies only to TikZ, which is not known to be a target yet

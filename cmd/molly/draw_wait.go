@@ -47,7 +47,7 @@ func (f *drawFlags) forWait(t *tool, p *molly.Program, o molly.Options) (*molly.
 	}
 	if f.lineage.ldfi || f.lineage.lanes || f.lineage.full || f.lineage.rules || f.edits.Order != nil {
 		return nil, usageError("--lineage %s: a wait has no rule/goal graph; name a tuple, "+
-			"or remove --full, --fold, --lanes, --order and --style ldfi", name)
+			"or remove --full, --fold, --lanes and --style ldfi", name)
 	}
 	s := waitSearch{options: o, wait: p.Datalog().TransientNamed(name).Relation}
 	s.program, s.ended = withEndedWaits(p, name)

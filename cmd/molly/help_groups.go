@@ -31,21 +31,23 @@ const specCommands = "verify prove sweep test count hazard check-certificate run
 	"watch compile coverage repair tolerance"
 
 // flagGroups lists the less common flags of the spec commands. A flag joins the first group that
-// names it, because some names, such as --width, mean different things in different commands.
+// names it, because some names, such as --crash, mean different things in different commands.
 var flagGroups = []struct{ title, commands, flags string }{
 	{"Probabilities", "count", "loss crash late twice restart curve steps draw width"},
 	{"Faults and inputs of the run", "run explain draw compile",
 		"omit crash outage late twice input fault pause clock clock-offset lose arrive hold lost-write from-clingo"},
-	{"Diagram content", "draw", "show only times lanes arguments fold full style support pair title"},
-	{"Editing a figure", "draw", "hide keep rename order note figure"},
-	{"Diagram style", "draw", "width height size font mono neutral no-legend outlines"},
+	{"Choice of the run", "draw", "failure-free difference proof nodes eot eff crashes accept-doubt"},
+	{"Diagram content", "draw", "show only times rounds arguments fold full pair"},
+	{"Editing a figure", "draw", "keep mark number order note line title"},
+	{"Diagram style", "draw", "height size font mono neutral no-legend format"},
 	{"AIGER", "compile", "recovery settle cap max-values"},
 	{"Continuous integration", "test", "format junit werror save-baseline changed certificates"},
 	{"Failure model", specCommands,
 		"async delay twice fifo no-loss lossy restarts crashable crash-until pauses pausable skew faults"},
-	{"Program", specCommands, "define role include outcomes without"},
-	{"Search", "verify report", "strategy solver negation width seed"},
-	{"Output", "verify", "format certificate trace debug each-loss strict werror"},
+	{"Program", specCommands, "define role include outcomes"},
+	{"Program", "verify prove run explain check-certificate", "without"},
+	{"Search", "verify report", "strategy solver negation ldfi-width seed"},
+	{"Output", "verify", "format certificate trace debug strict werror"},
 	{"Resource limits", specCommands,
 		"timeout timeout-each max-memory max-facts max-executions max-nodes max-values effort"},
 }

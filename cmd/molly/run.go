@@ -36,7 +36,6 @@ func (t *tool) runCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.StringVar(&f.clingo, "from-clingo", "",
 		"take the faults from the last answer in a clingo output `file` (- for standard input)")
-	t.registerEachLoss(c)
 	flags.StringSliceVar(&f.relations, "relation", nil, "show only these `relations`, such as log,ack (repeatable)")
 	flags.Var(&f.at, "at", "show only this time")
 	f.format.register(c)

@@ -78,10 +78,12 @@ func (f *searchFlags) registerStrategy(c *cobra.Command, group string) {
 	flagvalue.Choose(c, &o.Strategy, "strategy", "search strategy; auto races symbolic, classes and ic3",
 		verify.ParseStrategy, "auto", "symbolic", "classes", "ic3", "ldfi", "exhaustive", "random")
 	flags.BoolVar(&o.Group, "group", false, group)
-	flags.IntVar(&o.Width, "width", 0, "ldfi: keep all alternatives of a disjunction with at "+
+	flags.IntVar(&o.Width, "ldfi-width", 0, "ldfi: keep all alternatives of a disjunction with at "+
 		"most `W` operands (0: as in the paper, -1: no limit)")
+	flags.IntVar(&o.Width, "width", 0, "the earlier name of --ldfi-width")
 	flags.Uint64Var(&o.Seed, "seed", 0, "seed for --strategy random and for guided runs")
 	flags.IntVar(&o.MaxExecutions, "max-executions", 0, fmt.Sprintf("stop after `N` executions (default %d for --strategy random)", verify.DefaultMaxExecutions))
+	flags.Lookup("width").Hidden, flags.Lookup("max-executions").Hidden = true, true
 }
 
 // warnUnused warns about flags that only another strategy uses.
@@ -90,7 +92,7 @@ func (f *searchFlags) warnUnused(c *cobra.Command, e *session) {
 		name   string
 		usedBy verify.Strategy
 	}{
-		{"width", verify.LDFI}, {"negation", verify.LDFI}, {"no-minimize", verify.Symbolic},
+		{"ldfi-width", verify.LDFI}, {"width", verify.LDFI}, {"negation", verify.LDFI}, {"no-minimize", verify.Symbolic},
 	} {
 		if s := f.options.Strategy; s != flag.usedBy && (s != verify.Auto || flag.usedBy != verify.Symbolic) {
 			e.warnings = append(e.warnings, unusedFlags(c, "--strategy "+flag.usedBy.String(), flag.name)...)

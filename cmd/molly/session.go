@@ -156,7 +156,3 @@ func completeDirectory(c *cobra.Command, flag string) {
 		panic(err)
 	}
 }
-
-func (t *tool) registerEachLoss(c *cobra.Command) {
-	c.Flags().BoolVar(&t.style.EachLoss, "each-loss", false, "list lost messages individually instead of grouping them")
-}

@@ -63,11 +63,11 @@ func (t *tool) verifyCommand() *cobra.Command {
 		"minimize over all rounds, even if a large spec violates never early")
 	flags.BoolVar(&o.NoMinimize, "no-minimize", false,
 		"report the first counterexample found, without proving it minimal")
-	t.registerEachLoss(c)
 	flags.BoolVar(&f.diagram, "diagram", false,
 		"print the message diagram even if the output exceeds 40 lines")
+	flags.Lookup("diagram").Hidden = true // --verbose includes it
 	flags.BoolVar(&f.verbose, "verbose", false,
-		"print every step of the cause, or the witnesses and the size of a pass; and the work of each search")
+		"print every step of the cause and the message diagram, or the witnesses and the size of a pass; and the work of each search")
 	f.registerReach(c)
 	f.table.register(c)
 	f.against.register(c)
@@ -213,7 +213,7 @@ func (f *verifyFlags) resolve(c *cobra.Command, e *session) error {
 
 // newReport returns a report that has the options of the search, but no verdict yet.
 func (f *verifyFlags) newReport(e *session, format cli.Format) *report {
-	r := &report{session: e, options: f.options, diagram: f.diagram, certificate: f.certificate}
+	r := &report{session: e, options: f.options, diagram: f.diagram || f.verbose, certificate: f.certificate}
 	r.verbose = f.verbose
 	r.against = f.against.program
 	r.looksFurther = f.further.Value || (!f.further.Given && (format == cli.Text || f.strict))

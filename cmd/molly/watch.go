@@ -41,7 +41,6 @@ func (t *tool) watchCommand() *cobra.Command {
 	}
 	w.flags.registerSearch(w.command)
 	w.flags.registerReach(w.command)
-	t.registerEachLoss(w.command)
 	w.flags.picture.Register(w.command, "the counterexample")
 	w.flags.page.register(w.command, "the result")
 	return w.command

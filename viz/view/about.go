@@ -9,23 +9,25 @@ import (
 // About returns the node that a tuple belongs to, if any: its first column, or else the only node
 // among its columns. It also returns the other columns as text.
 func About(nodes []string, tuple []datalog.Value) (node, rest string, ok bool) {
-	at := -1
-	for i, v := range tuple {
-		if !isNode(nodes, v) {
-			continue
-		}
-		if at >= 0 {
-			return "", datalog.FormatArgs(tuple), false
-		}
-		at = i
-		if i == 0 {
-			break
-		}
+	return words{}.about(nodes, tuple)
+}
+
+func (w words) about(nodes []string, tuple []datalog.Value) (node, rest string, ok bool) {
+	at := locationOf(nodes, tuple)
+	if at == noColumn {
+		return "", w.arguments(tuple), false
 	}
-	if at < 0 {
-		return "", datalog.FormatArgs(tuple), false
+	return tuple[at].Text(), w.arguments(slices.Delete(slices.Clone(tuple), at, at+1)), true
+}
+
+// locationOf returns the column with the node of [About], or noColumn.
+func locationOf(nodes []string, tuple []datalog.Value) int {
+	isLocation := func(v datalog.Value) bool { return isNode(nodes, v) }
+	at := slices.IndexFunc(tuple, isLocation)
+	if at < 0 || (at > 0 && slices.ContainsFunc(tuple[at+1:], isLocation)) {
+		return noColumn
 	}
-	return tuple[at].Text(), datalog.FormatArgs(slices.Delete(slices.Clone(tuple), at, at+1)), true
+	return at
 }
 
 func isNode(nodes []string, v datalog.Value) bool {

@@ -205,7 +205,7 @@ func TestWidePictures(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%v\n%s", err, task)
 			}
-			s := Subject{Run: judged, Space: spaceOf(p, o), AllMessages: true}
+			s := Subject{Run: judged, Space: spaceOf(p, o), AllMessages: true, Style: LamportDiagram}
 			picture, err := s.SpaceTime(t.Context(), lamport.Options{Details: seed%2 == 0, Times: [2]int{1, o.Spec.EOT}})
 			if err != nil {
 				t.Fatalf("%v\n%s", err, task)

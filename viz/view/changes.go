@@ -3,7 +3,6 @@ package view
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/eval"
@@ -15,7 +14,7 @@ import (
 const maxCauses = 4
 
 // decidingChanges returns the state changes that a cause, which may be nil, blames for a violation.
-func decidingChanges(run *eval.Run, about *cause.Cause) (list []viz.Change) {
+func (w words) decidingChanges(run *eval.Run, about *cause.Cause) (list []viz.Change) {
 	causes := 0
 	for _, c := range about.Changes() {
 		kind := viz.Added
@@ -29,7 +28,7 @@ func decidingChanges(run *eval.Run, about *cause.Cause) (list []viz.Change) {
 		if run.Program().Relations[c.Tuple.Relation].For != "" || (c.Time == 1 && !c.Conflicting) {
 			continue // a generated relation, or initial state
 		}
-		mark, ok := change(run, kind, c.Tuple.Relation, c.Tuple.Args, c.Time)
+		mark, ok := w.change(run, kind, c.Tuple.Relation, c.Tuple.Args, c.Time)
 		if !ok || slices.ContainsFunc(list, sameChange(mark)) || (!c.Conflicting && causes == maxCauses) {
 			continue
 		}
@@ -58,12 +57,12 @@ func heldSince(run *eval.Run, tuple datalog.Fact, time int) int {
 }
 
 // relationChanges returns every change of some relations, highlighted as in deciding.
-func relationChanges(run *eval.Run, relations []datalog.RelID, deciding []viz.Change) (list []viz.Change) {
+func (w words) relationChanges(run *eval.Run, relations []datalog.RelID, deciding []viz.Change) (list []viz.Change) {
 	for _, relation := range slices.Compact(slices.Sorted(slices.Values(relations))) {
 		for time := 1; time <= run.EOT(); time++ {
 			add := func(kind viz.ChangeKind, tuples [][]datalog.Value) {
 				for _, tuple := range tuples {
-					if mark, ok := change(run, kind, relation, tuple, time); ok {
+					if mark, ok := w.change(run, kind, relation, tuple, time); ok {
 						i := slices.IndexFunc(deciding, sameChange(mark))
 						mark.Violating = i >= 0 && deciding[i].Violating
 						list = append(list, mark)
@@ -81,20 +80,20 @@ func relationChanges(run *eval.Run, relations []datalog.RelID, deciding []viz.Ch
 // Counterparts returns a run's changes of the tuples that another run marks, for a comparison. A
 // conflicting tuple stands for its whole relation at its node.
 func Counterparts(run *eval.Run, marked []viz.Change) []viz.Change {
-	relation := func(c viz.Change) string {
-		name, _, _ := strings.Cut(c.Text, "(")
-		return name
-	}
+	return words{}.counterparts(run, marked)
+}
+
+func (w words) counterparts(run *eval.Run, marked []viz.Change) []viz.Change {
 	var relations []datalog.RelID
 	for _, m := range marked {
-		if id, ok := run.Program().Lookup(relation(m)); ok {
+		if id, ok := run.Program().Lookup(m.Relation); ok {
 			relations = append(relations, id)
 		}
 	}
-	return slices.DeleteFunc(relationChanges(run, relations, nil), func(c viz.Change) bool {
+	return slices.DeleteFunc(w.relationChanges(run, relations, nil), func(c viz.Change) bool {
 		return !slices.ContainsFunc(marked, func(m viz.Change) bool {
 			return m.Node == c.Node &&
-				((m.Text == c.Text && m.Kind == c.Kind) || (m.Violating && relation(m) == relation(c)))
+				((m.Tuple == c.Tuple && m.Kind == c.Kind) || (m.Violating && m.Relation == c.Relation))
 		})
 	})
 }
@@ -107,13 +106,17 @@ func sameChange(a viz.Change) func(viz.Change) bool {
 }
 
 // change labels a tuple without its node. It reports false if the tuple belongs to no node.
-func change(run *eval.Run, kind viz.ChangeKind, r datalog.RelID, tuple []datalog.Value, time int) (viz.Change, bool) {
-	node, args, ok := About(run.Nodes(), tuple)
-	text := run.Program().Relations[r].Name
-	if args != "" {
-		text += "(" + args + ")"
+func (w words) change(run *eval.Run, kind viz.ChangeKind, r datalog.RelID, tuple []datalog.Value, time int) (viz.Change, bool) {
+	at := locationOf(run.Nodes(), tuple)
+	if at == noColumn {
+		return viz.Change{}, false
 	}
-	return viz.Change{Node: node, Time: time, Kind: kind, Text: text}, ok
+	name := run.Program().Relations[r].Name
+	w.terse = w.terse || len(tuple) == 1
+	return viz.Change{
+		Node: tuple[at].Text(), Time: time, Kind: kind, Text: w.tuple(name, tuple, at),
+		Relation: name, Tuple: datalog.FormatTuple(name, tuple),
+	}, true
 }
 
 // decidedAt returns the time from which no message contributes to the violation: that of the last

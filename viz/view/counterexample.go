@@ -74,10 +74,10 @@ func selectors(names []string) (list []story.Selector) {
 }
 
 func (s Subject) figureOptions(e *editor, style scene.Style, height float64) figure.Options {
-	o := figure.Options{Style: style, Height: height, Labels: e.Labels, Order: e.Order, Number: e.Number, Rounds: e.Rounds}
+	o := figure.Options{Style: style, Height: height, Labels: e.labels, Order: e.Order, Number: e.Number, Rounds: e.Rounds}
 	o.Templates, o.Lines = e.templates, e.Lines
 	if s.Authored { // otherwise the figure itself states the violation and the faults
-		o.Title = e.heading(s.Title)
+		o.Title = s.title(e, s.Run)
 	}
 	for _, n := range e.Notes {
 		o.Notes = append(o.Notes, figure.Note(n))
@@ -87,7 +87,7 @@ func (s Subject) figureOptions(e *editor, style scene.Style, height float64) fig
 
 // outline returns the outline that the style and the options select, or nil.
 func (s Subject) outline(told *story.Story, o lamport.Options) *outline.Outline {
-	selectsSteps := s.Difference || s.AllMessages || o.Every || o.Strong || o.Times != [2]int{}
+	selectsSteps := s.Difference || s.AllMessages || o.Strong || o.Times != [2]int{}
 	switch {
 	case s.Style == Outline:
 		return outline.Of(told)
@@ -104,30 +104,35 @@ func (s Subject) outline(told *story.Story, o lamport.Options) *outline.Outline 
 // steps draws an outline, a step chart or a state table. With Difference, the latter two are beside
 // that of the fixed run.
 func (s Subject) steps(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
+	if s.Style == StateTable { // it has no messages
+		s.AllMessages, o.Strong, o.Details = false, false, false
+	}
 	e := s.editor()
 	told, err := s.tell(ctx, e)
 	if err != nil {
 		return nil, err
 	}
-	options, draw := s.figureOptions(e, o.Style, o.Height), figure.Chart
+	options, draw, kind := s.figureOptions(e, o.Style, o.Height), figure.Chart, scene.StepChart
 	options.Times, options.AllColumns, options.ChainsOnly = o.Times, o.Details, o.Strong
 	if s.Style == StateTable {
-		draw = figure.Table
+		draw, kind = figure.Table, scene.StateTable
+	} else if s.goals == nil && len(s.Run.Violated) == 0 {
+		kind = scene.WholeChart
 	}
 	if s.Style == Outline && !outline.Applies(told) {
 		return nil, ErrNoOutline
 	}
 	return within.Context(ctx, func() *scene.Scene {
 		if summary := s.outline(told, o); summary != nil && s.Style == StateTable {
-			return e.formulas.Resolve(figure.OutlineTable(summary, options).Scene)
+			return e.finished(figure.OutlineTable(summary, options).Scene, kind)
 		} else if summary != nil {
-			return e.formulas.Resolve(figure.Outline(summary, options).Scene)
+			return e.finished(figure.Outline(summary, options).Scene, scene.Outline)
 		}
 		if !s.Difference || told.Decision == nil {
-			return e.formulas.Resolve(draw(told, options).Scene)
+			return e.finished(draw(told, options).Scene, kind)
 		}
 		told.Align()
-		return e.formulas.Resolve(figure.BesideFix(told, options, draw))
+		return e.finished(figure.BesideFix(told, options, draw), kind)
 	})
 }
 
@@ -138,7 +143,7 @@ func (s Subject) stepLineage(ctx context.Context, e *editor, o lineage.Options) 
 		return nil, err
 	}
 	return within.Context(ctx, func() *scene.Scene {
-		return figure.Lineage(told, s.figureOptions(e, o.Style, o.Height)).Scene
+		return e.finished(figure.Lineage(told, s.figureOptions(e, o.Style, o.Height)).Scene, scene.StepLineage)
 	})
 }
 

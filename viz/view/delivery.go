@@ -10,7 +10,7 @@ import (
 )
 
 // delivered returns a trace message with the outcome of a delivery.
-func delivered(m viz.Message, d failure.Delivery) viz.Message {
+func (w words) delivered(m viz.Message, d failure.Delivery) viz.Message {
 	m.Arrives, m.Late, m.Copy, m.Lost = d.Time, d.Late, d.Copy, !d.Arrived()
 	switch {
 	case d.AfterEnd:
@@ -18,23 +18,22 @@ func delivered(m viz.Message, d failure.Delivery) viz.Message {
 	case d.Taken.Kind == failure.Outage:
 		m.Ending = viz.AtReceiver
 	}
-	m.Cause = causes(d)
+	m.Cause = w.causes(d)
 	return m
 }
 
 // causes returns the notation of the faults that lose or delay a message.
-func causes(d failure.Delivery) string {
+func (w words) causes(d failure.Delivery) string {
 	list := d.Faults()
 	if d.Lost && len(list) == 0 {
 		return "no node"
 	}
-	return failure.Names(list)
+	return strings.Join(w.faults(list), ", ")
 }
 
 // addNodeEvents adds a run's node events to a trace: crashes, outages, pauses, clock faults and
 // inputs.
-func addNodeEvents(t *viz.Trace, run *eval.Run) {
-	p := run.Program()
+func (w words) addNodeEvents(t *viz.Trace, run *eval.Run) {
 	for _, f := range run.Scenario {
 		switch f.Kind {
 		case failure.Late, failure.Omission, failure.Twice, failure.Lose, failure.Arrive, failure.Hold: // drawn on their messages
@@ -49,36 +48,50 @@ func addNodeEvents(t *viz.Trace, run *eval.Run) {
 		case failure.Offset:
 			t.Inputs = append(t.Inputs, viz.Input{Node: f.Node, Time: f.Time, Text: fmt.Sprintf("clock starts at +%d", f.D), Fault: true})
 		case failure.Input, failure.Declared, failure.LostWrite:
-			in, _ := p.InputOf(f)
-			node, rest, _ := About(run.Nodes(), in.Args)
-			name := p.SourceName(in.Relation)
-			if c := p.Relations[in.Relation].Choice; c != nil && c.Deletes {
-				name = "delete " + name
-			}
-			if f.IsChoice() {
-				name = f.ChoiceVerb() + " " + name
-			}
-			if f.Kind == failure.LostWrite && strings.HasPrefix(f.Node, failure.AsOfPrefix) {
-				name = "last durable: " + name
-			} else if f.Kind == failure.LostWrite && strings.HasPrefix(f.Node, failure.OldPrefix) {
-				name = "reverts to " + name
-			} else if f.Kind == failure.LostWrite {
-				name = "loses " + name
-			}
-			t.Inputs = append(t.Inputs, viz.Input{Node: node, Time: f.Time, Text: name + "(" + rest + ")", Fault: f.Kind.IsFault()})
+			t.Inputs = append(t.Inputs, w.input(run, f))
 		}
 	}
 }
 
+// input converts an input, or a fault that supplies a tuple.
+func (w words) input(run *eval.Run, f failure.Fault) viz.Input {
+	p := run.Program()
+	in, _ := p.InputOf(f)
+	node, _, _ := About(run.Nodes(), in.Args)
+	name := p.SourceName(in.Relation)
+	text := w.tuple(name, in.Args, locationOf(run.Nodes(), in.Args))
+	if c := p.Relations[in.Relation].Choice; c != nil && c.Deletes {
+		text = "delete " + text
+	}
+	switch {
+	case f.IsChoice():
+		text = f.ChoiceVerb() + " " + text
+	case f.Kind != failure.LostWrite:
+	case strings.HasPrefix(f.Node, failure.AsOfPrefix):
+		text = "last durable: " + text
+	case strings.HasPrefix(f.Node, failure.OldPrefix):
+		text = "reverts to " + text
+	default:
+		text = "loses " + text
+	}
+	return viz.Input{Node: node, Time: f.Time, Text: text, Relation: name, Fault: f.Kind.IsFault()}
+}
+
 // bands returns a band for each interval of each partition in a scenario.
-func bands(scenario failure.Scenario) (list []viz.Band) {
+func (w words) bands(scenario failure.Scenario) (list []viz.Band) {
 	cuts, _ := scenario.Cuts()
 	for _, c := range cuts {
 		var nodes []string
+		labelled := c
+		labelled.Sides = nil
 		for _, side := range c.Sides {
 			nodes = append(nodes, side...)
+			labelled.Sides = append(labelled.Sides, edited(side, func(node *string) bool {
+				*node = w.name(*node)
+				return true
+			}))
 		}
-		text := c.Describe()
+		text := w.unquoted(labelled.Describe())
 		for i := 0; i < len(c.Times); {
 			last := i
 			for last+1 < len(c.Times) && c.Times[last+1] == c.Times[last]+1 {

@@ -85,12 +85,12 @@ func (f *graphBuilder) lostIn(run *eval.Run, step int) (faults []string) {
 			continue
 		}
 		for _, fault := range list[0].Faults() {
-			faults = append(faults, fault.String())
+			faults = append(faults, f.fault(fault))
 		}
 	}
 	if faults == nil && p.Kind == provenance.Fired {
 		if fault, down := f.downIn(run, step, p); down {
-			faults = append(faults, fault.String())
+			faults = append(faults, f.fault(fault))
 		}
 	}
 	return faults

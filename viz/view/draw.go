@@ -20,13 +20,16 @@ import (
 // Subject is the run that a diagram shows.
 type Subject struct {
 	Title string
-	// Authored marks the titles as an author's. They may then contain LaTeX math between dollar signs.
+	// Authored marks the title as an author's. It may then contain LaTeX math between dollar signs.
 	Authored bool
+	// Name is that of the program. Without a title, each run then has its [Heading] or, if Symbolic is set,
+	// its [Title].
+	Name     string
+	Symbolic bool
 	Run      *verify.Judged
 	Space    Space
 	// Free is the failure-free run to compare with, or nil.
-	Free      *verify.Judged
-	FreeTitle string
+	Free *verify.Judged
 	// Show, if not nil, selects the state changes to mark. The default is those that decide a violation.
 	Show *Selection
 	// Edits, if not nil, must have passed Edits.Check.
@@ -63,19 +66,25 @@ func (s Subject) outcome(ctx context.Context) (*cause.Explanation, error) {
 // Selection lists the relations whose changes are marked on the lifelines. It may be empty.
 type Selection struct{ Relations []datalog.RelID }
 
-func (s Subject) editor() *editor {
-	e := newEditor(s.Edits)
-	e.run, e.authored = s.Run.Run, s.Authored
-	if s.Edits != nil {
-		e.takeTemplates(s.Edits.Labels)
+func (s Subject) editor() *editor { return newEditor(s.Edits, s.Run.Run) }
+
+// title returns the heading of the diagram of a run.
+func (s Subject) title(e *editor, judged *verify.Judged) string {
+	switch {
+	case s.Authored:
+		return e.formulas.Embed(s.Title)
+	case s.Title != "", s.Name == "":
+		return s.Title
+	case s.Symbolic:
+		return e.title(s.Name, judged.Run)
 	}
-	return e
+	return e.heading(s.Name, judged.Run)
 }
 
-func (s Subject) trace(title string, judged *verify.Judged, about *cause.Explanation) viz.Trace {
-	t := Trace(title, judged, about)
+func (s Subject) trace(e *editor, judged *verify.Judged, about *cause.Explanation) viz.Trace {
+	t := e.trace(s.title(e, judged), judged, about)
 	if s.Show != nil {
-		t.Changes = relationChanges(judged.Run, s.Show.Relations, t.Changes)
+		t.Changes = e.relationChanges(judged.Run, s.Show.Relations, t.Changes)
 	}
 	return t
 }
@@ -85,9 +94,9 @@ func (s Subject) trace(title string, judged *verify.Judged, about *cause.Explana
 func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
 	violated := len(s.Run.Violated) > 0
 	automatic := s.Style == AutomaticStyle || s.Style == OutlineIfLong
-	switch whole := !violated || s.AllMessages || o.Every; {
+	switch {
 	case s.Free != nil:
-	case s.Style == StepChart, s.Style == StateTable, s.Style == Outline, automatic && (!whole || s.Fixed != nil):
+	case s.Style == StepChart, s.Style == StateTable, s.Style == Outline, automatic && (violated || s.Fixed != nil):
 		return s.steps(ctx, o)
 	case violated:
 		return s.slanted(ctx, o)
@@ -97,25 +106,27 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 		return nil, err
 	}
 	e := s.editor()
-	trace := s.trace(s.Title, s.Run, about)
+	trace := s.trace(e, s.Run, about)
 	if s.Free == nil {
 		if s.Run.Run.Scenario.Size() == 0 && !s.AllMessages && !o.Every && o.Times == [2]int{} {
 			if trace, err = foldRetransmissions(ctx, trace, s.Run.Run); err != nil {
 				return nil, err
 			}
 		}
-		return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(lamport.Draw(e.trace(trace), o)) })
+		return within.Context(ctx, func() *scene.Scene { return e.finished(lamport.Draw(e.edit(trace), o), scene.WholeLamport) })
 	}
 	if about, err = Before(ctx, s.Free, s.Run, s.Space); err != nil {
 		return nil, err
 	}
-	before := s.trace(s.FreeTitle, s.Free, about)
+	before := s.trace(e, s.Free, about)
 	if s.Show == nil {
-		before.Changes = Counterparts(s.Free.Run, trace.Changes)
+		before.Changes = e.counterparts(s.Free.Run, trace.Changes)
 	}
-	trace = e.trace(trace)
+	trace = e.edit(trace)
 	e.Notes, e.run = nil, s.Free.Run // the notes are about the run with faults
-	return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(lamport.Compare(e.trace(before), trace, o)) })
+	return within.Context(ctx, func() *scene.Scene {
+		return e.finished(lamport.Compare(e.edit(before), trace, o), scene.Comparison)
+	})
 }
 
 // ErrNothingViolated means that a run has no violation whose lineage could be drawn.
@@ -141,15 +152,11 @@ func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage
 		o.Size = scene.Legible
 		picture, err = draw(ctx, e, goals, o)
 	}
-	if err != nil {
-		return nil, err
-	}
-	return e.formulas.Resolve(picture), nil
+	return picture, err
 }
 
 func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
 	how, run := explainer(provenance.Explain), s.Run.Run
-	o.Lanes = o.Lanes || e.Order != nil
 	if s.Fixed != nil && drawsSteps(o) && (len(goals) > 0 || s.Difference) {
 		return s.lineageOfFix(ctx, e, goals, o)
 	}
@@ -172,13 +179,15 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 	if err != nil {
 		return nil, err
 	}
+	o.Lanes = o.Lanes || e.Order != nil // only columns have an order
+	title := s.title(e, s.Run)
 	shown, err := within.Context(ctx, func() (shown viz.Graph) {
 		var whole viz.Graph
 		if s.Free != nil {
-			whole = Difference(s.Title, s.Run.Run, graph.Graph)
+			whole = e.difference(title, s.Run.Run, graph.Graph)
 			shown = whole
 		} else {
-			shown, whole = LineageWithin(o.Fold, s.Title, run, graph.Graph)
+			shown, whole = e.lineageWithin(o.Fold, title, run, graph.Graph)
 		}
 		o.Of = len(whole.Nodes)
 		return shown
@@ -189,5 +198,5 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 	if err != nil {
 		return nil, err
 	}
-	return within.Context(ctx, func() *scene.Scene { return lineage.Draw(shown, o) })
+	return within.Context(ctx, func() *scene.Scene { return e.finished(lineage.Draw(shown, o), scene.RuleGoalGraph) })
 }

@@ -79,7 +79,7 @@ func TestPictureHasTheMessages(t *testing.T) {
 		}
 		slices.Sort(want)
 		for _, width := range []float64{0, 240} {
-			picture, err := Subject{Run: run, Space: w.Space, AllMessages: true}.SpaceTime(t.Context(),
+			picture, err := Subject{Run: run, Space: w.Space, AllMessages: true, Style: LamportDiagram}.SpaceTime(t.Context(),
 				lamport.Options{Style: scene.Style{Width: width}, Times: [2]int{1, o.Spec.EOT}})
 			if err != nil {
 				t.Fatal(err)

@@ -4,24 +4,20 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
-	"unicode"
-	"unicode/utf8"
 
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/latex"
-	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 	"molly/viz"
 	"molly/viz/internal/formula"
+	"molly/viz/scene"
 )
 
 // Edits are an author's changes to a figure. They use the names of the program. Labels may contain
@@ -170,30 +166,30 @@ func constants(p *datalog.Program) (list []string) {
 // editor applies checked edits to the inputs of the diagrams.
 type editor struct {
 	Edits
-	formulas  formula.Table
-	templates map[string]wording.Template // by relation
-	words     *regexp.Regexp              // matches a renamed name or a quoted string; nil without labels
-	run       *eval.Run                   // the source of the kept relations; nil adds none
-	// authored is set if the title is the author's. It may then contain math, and nothing in it is renamed.
-	authored bool
+	words
+	formulas formula.Table
+	run      *eval.Run // the source of the kept relations
 }
 
-func newEditor(edits *Edits) *editor {
-	e := &editor{}
+// newEditor embeds the formulas of some edits, which may be nil.
+func newEditor(edits *Edits, run *eval.Run) *editor {
+	e := &editor{run: run}
 	if edits == nil {
 		return e
 	}
-	e.Edits, e.Labels, e.Notes = *edits, map[string]string{}, slices.Clone(edits.Notes)
-	names := slices.SortedFunc(maps.Keys(edits.Labels), func(a, b string) int {
-		return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) // the longest match wins
-	})
-	pattern := quotedString().String()
-	for _, name := range names {
-		e.Labels[name] = e.formulas.Embed(edits.Labels[name])
-		pattern += "|" + regexp.QuoteMeta(name)
-	}
-	if names != nil {
-		e.words = regexp.MustCompile(pattern)
+	e.Edits, e.Notes = *edits, slices.Clone(edits.Notes)
+	e.labels, e.templates = map[string]string{}, map[string]wording.Template{}
+	for _, name := range slices.Sorted(maps.Keys(edits.Labels)) {
+		e.program = run.Program()
+		t, _ := templateOf(e.program, name, edits.Labels[name]) // Edits.Check reports the error
+		if t == nil {
+			e.labels[name] = e.formulas.Embed(edits.Labels[name])
+			continue
+		}
+		for i, text := range t.Texts {
+			t.Texts[i] = e.formulas.Embed(text)
+		}
+		e.templates[name] = *t
 	}
 	e.Lines = map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(edits.Lines)) {
@@ -205,66 +201,13 @@ func newEditor(edits *Edits) *editor {
 	return e
 }
 
-func inWord(r rune) bool { return r == '_' || unicode.IsLetter(r) || unicode.IsDigit(r) }
-
-// text renames whole words and whole quoted strings.
-func (e *editor) text(text string) string { return e.renamed(text, false) }
-
-// renamed is like text. A value is renamed only where it cannot be a time or an English word: in
-// quotes, or among the arguments of a tuple, which may be the whole text.
-func (e *editor) renamed(text string, arguments bool) string {
-	if e.words == nil {
-		return text
+// templateOf parses a label. It returns nil unless the label is a template for a relation.
+func templateOf(p *datalog.Program, name, label string) (*wording.Template, error) {
+	if relation, ok := p.Lookup(name); ok {
+		return wording.ParseTemplate(p, relation, label)
 	}
-	var b strings.Builder
-	done := 0
-	for _, at := range e.words.FindAllStringIndex(text, -1) {
-		if at[0] < done { // among the arguments of a filled template
-			continue
-		}
-		name := text[at[0]:at[1]]
-		unquoted, err := strconv.Unquote(name)
-		quoted := err == nil
-		if quoted {
-			name = unquoted
-		}
-		before, _ := utf8.DecodeLastRuneInString(text[:at[0]])
-		after, _ := utf8.DecodeRuneInString(text[at[1]:])
-		// A node called C is not the C of a fault such as C(a,1).
-		symbol := after == '(' && len(name) == 1 && unicode.IsUpper(rune(name[0]))
-		if filled, n := e.fill(name, text[at[1]:]); n > 0 && !quoted && !inWord(before) {
-			b.WriteString(text[done:at[0]] + filled)
-			done = at[1] + n
-			continue
-		}
-		label, ok := e.Labels[name]
-		if !ok || inWord(before) || inWord(after) || symbol {
-			continue
-		}
-		if quoted || !e.isValue(name) || (before != '-' && (arguments || inTuple(text[:at[0]]))) {
-			b.WriteString(text[done:at[0]] + label)
-			done = at[1]
-		}
-	}
-	return b.String() + text[done:]
+	return nil, nil
 }
-
-func (e *editor) isValue(name string) bool {
-	if e.run == nil {
-		return false
-	}
-	_, isRelation := e.run.Program().Lookup(name)
-	return !isRelation && !slices.Contains(e.run.Nodes(), name)
-}
-
-// openTuple matches a text that ends among the arguments of a tuple, but not of a fault such as C(a,1).
-var openTuple = lazy.Regexp(`(\p{Ll}|[\pL\d_.?][\pL\d_?])\([^()]*$`)
-
-func inTuple(before string) bool {
-	return openTuple().MatchString(quotedString().ReplaceAllString(before, ""))
-}
-
-func (e *editor) node(name string) string { return cmp.Or(e.Labels[name], name) }
 
 func (e *editor) kept(relation string) bool { return slices.Contains(e.Keep, relation) }
 
@@ -272,19 +215,11 @@ func (e *editor) hidden(relation string) bool {
 	return !e.kept(relation) && (slices.Contains(e.Hide, relation) || slices.Contains(e.Hide, "*"))
 }
 
-// hides reports whether a label such as p("a") starts with a hidden relation.
-func (e *editor) hides(label string) bool {
-	if i := strings.IndexAny(label, "(@"); i >= 0 {
-		label = label[:i]
-	}
-	return e.hidden(label[strings.LastIndexFunc(label, unicode.IsSpace)+1:])
-}
-
 // lanes orders and renames nodes.
 func (e *editor) lanes(nodes []string) (names []string) {
 	for _, n := range slices.Concat(e.Order, nodes) {
-		if slices.Contains(nodes, n) && !slices.Contains(names, e.node(n)) {
-			names = append(names, e.node(n))
+		if slices.Contains(nodes, n) && !slices.Contains(names, e.name(n)) {
+			names = append(names, e.name(n))
 		}
 	}
 	return names
@@ -300,67 +235,55 @@ func edited[T any](list []T, edit func(*T) bool) (out []T) {
 	return out
 }
 
-func (e *editor) texts(list []string) []string {
-	return edited(list, func(s *string) bool { *s = e.text(*s); return true })
+func (e *editor) placed(list []viz.Fault) []viz.Fault {
+	return edited(list, func(f *viz.Fault) bool {
+		f.Place = e.name(f.Place)
+		return true
+	})
 }
 
-func (e *editor) faults(list []viz.Fault) []viz.Fault {
-	return edited(list, func(f *viz.Fault) bool { f.Text, f.Place = e.text(f.Text), e.node(f.Place); return true })
-}
-
-// heading renames in all lines but the first, which has the file's name.
-func (e *editor) heading(title string) string {
-	if e.authored {
-		return e.formulas.Embed(title)
-	}
-	if first, rest, ok := strings.Cut(title, "\n"); ok {
-		return first + "\n" + e.text(rest)
-	} else if first, rest, ok := strings.Cut(title, "  "); ok {
-		return first + "  " + e.text(rest)
-	}
-	return title
-}
-
-func (e *editor) trace(t viz.Trace) viz.Trace {
+// edit hides and keeps relations, labels the lanes and adds the notes. The texts have their labels already.
+func (e *editor) edit(t viz.Trace) viz.Trace {
 	t = e.withKept(t)
-	at := func(node, text *string) { *node, *text = e.node(*node), e.text(*text) }
-	interval := func(o *viz.Outage) bool { o.Node = e.node(o.Node); return true }
-	t.Title, t.Nodes, t.Faults = e.heading(t.Title), e.lanes(t.Nodes), e.faults(t.Faults)
-	t.Outages, t.Pauses = edited(t.Outages, interval), edited(t.Pauses, interval)
-	t.Crashes = edited(t.Crashes, func(c *viz.Crash) bool { c.Node = e.node(c.Node); return true })
-	t.Marks = edited(t.Marks, func(m *viz.Mark) bool { at(&m.Node, &m.Text); return true })
-	t.Bands = edited(t.Bands, func(b *viz.Band) bool { b.Nodes, b.Text = e.lanes(b.Nodes), e.text(b.Text); return true })
+	lane := func(node *string) bool {
+		*node = e.name(*node)
+		return true
+	}
+	t.Nodes, t.Faults = e.lanes(t.Nodes), e.placed(t.Faults)
+	t.Outages = edited(t.Outages, func(o *viz.Outage) bool { return lane(&o.Node) })
+	t.Pauses = edited(t.Pauses, func(o *viz.Outage) bool { return lane(&o.Node) })
+	t.Crashes = edited(t.Crashes, func(c *viz.Crash) bool { return lane(&c.Node) })
+	t.Marks = edited(t.Marks, func(m *viz.Mark) bool { return lane(&m.Node) })
+	t.Bands = edited(t.Bands, func(b *viz.Band) bool {
+		b.Nodes = e.lanes(b.Nodes)
+		return true
+	})
 	t.Messages = edited(t.Messages, func(m *viz.Message) bool {
-		shown := !e.hidden(m.Label)
-		if filled, n := e.fill(m.Label, "("+m.Detail+")"); n > 0 {
-			m.From, m.Label, m.Detail, m.Brief = e.node(m.From), filled, "", ""
-		} else {
-			at(&m.From, &m.Label)
-		}
-		m.To, m.Cause = e.node(m.To), e.text(m.Cause)
-		m.Detail, m.Brief = e.renamed(m.Detail, true), e.renamed(m.Brief, true)
-		return shown
+		m.From, m.To = e.name(m.From), e.name(m.To)
+		return !e.hidden(m.Relation)
 	})
 	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool {
-		shown := in.Fault || !e.hides(in.Text)
-		at(&in.Node, &in.Text)
-		return shown
+		in.Node = e.name(in.Node)
+		return in.Fault || !e.hidden(in.Relation)
 	})
 	t.Changes = edited(t.Changes, func(c *viz.Change) bool {
-		shown := c.Kind == viz.Blocked || !e.hides(c.Text)
-		at(&c.Node, &c.Text)
-		return shown
+		c.Node = e.name(c.Node)
+		return c.Kind == viz.Blocked || !e.hidden(c.Relation)
 	})
 	t.Outcomes = edited(t.Outcomes, func(o *viz.Outcome) bool {
 		shown := e.kept(o.Name) || !slices.Contains(e.Hide, o.Name)
-		o.Name, o.Cells = e.text(o.Name), edited(o.Cells, func(c *viz.Cell) bool {
-			c.Node, c.Text = e.node(c.Node), e.renamed(c.Text, true)
-			return true
-		})
+		o.Name = e.name(o.Name)
+		o.Cells = edited(o.Cells, func(c *viz.Cell) bool { return lane(&c.Node) })
 		return shown
 	})
 	for _, n := range e.Notes {
-		t.Changes = append(t.Changes, viz.Change{Node: e.node(n.Node), Time: n.Time, Kind: viz.Note, Text: n.Text})
+		t.Changes = append(t.Changes, viz.Change{Node: e.name(n.Node), Time: n.Time, Kind: viz.Note, Text: n.Text})
 	}
 	return t
+}
+
+// finished resolves the formulas of a picture, and records its kind.
+func (e *editor) finished(picture *scene.Scene, kind scene.Kind) *scene.Scene {
+	picture.Kinds = []scene.Kind{kind}
+	return e.formulas.Resolve(picture)
 }

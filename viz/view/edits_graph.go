@@ -16,10 +16,10 @@ func (e *NoteError) Error() string {
 
 // graph edits a rule/goal graph. The parents of a hidden tuple or rule adopt its children.
 func (e *editor) graph(g viz.Graph) (viz.Graph, error) {
-	if e.Hide == nil && e.words == nil && e.Order == nil && e.Notes == nil && !e.authored {
+	if e.Hide == nil && len(e.labels) == 0 && e.Order == nil && e.Notes == nil {
 		return g, nil
 	}
-	out := viz.Graph{Title: e.heading(g.Title), Places: e.lanes(g.Places), Faults: e.faults(g.Faults)}
+	out := viz.Graph{Title: g.Title, Places: e.lanes(g.Places), Faults: e.placed(g.Faults)}
 	number, source := map[int]int{}, []int(nil)
 	add := func(i int) int {
 		if _, known := number[i]; !known {
@@ -35,7 +35,7 @@ func (e *editor) graph(g viz.Graph) (viz.Graph, error) {
 		todo := slices.Clone(n.Children)
 		for n.Children = nil; len(todo) > 0; todo = todo[1:] {
 			c := g.Nodes[todo[0]]
-			switch hidden := (c.Kind == viz.Goal || c.Kind == viz.Rule) && c.Faults == nil && e.hides(c.Label); {
+			switch hidden := (c.Kind == viz.Goal || c.Kind == viz.Rule) && c.Faults == nil && e.hidden(c.Relation); {
 			case seen[todo[0]]:
 			case hidden && !slices.Contains(g.Roots, todo[0]):
 				todo = append(todo, c.Children...)
@@ -44,12 +44,12 @@ func (e *editor) graph(g viz.Graph) (viz.Graph, error) {
 			}
 			seen[todo[0]] = true
 		}
-		n.Label, n.Alike, n.Place, n.Faults = e.text(n.Label), e.text(n.Alike), e.node(n.Place), e.texts(n.Faults)
+		n.Place = e.name(n.Place)
 		out.Nodes = append(out.Nodes, n)
 	}
 	for _, note := range e.Notes {
 		i := slices.IndexFunc(out.Nodes, func(n viz.GraphNode) bool {
-			return n.Kind == viz.Goal && n.Place == e.node(note.Node) && n.Time == note.Time
+			return n.Kind == viz.Goal && n.Place == e.name(note.Node) && n.Time == note.Time
 		})
 		if i < 0 {
 			return out, &NoteError{note}

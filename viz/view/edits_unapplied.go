@@ -39,17 +39,17 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 			return !strings.Contains(tight(visible), tight(formula.Plain(text)))
 		})
 	}
-	ofSteps := slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
-		return it.Class == "rule" || strings.HasPrefix(it.Class, "step") || (it.Class == "goal root" &&
-			it.Node.Form == "box")
+	ofSteps := slices.ContainsFunc(figure.Kinds, func(k scene.Kind) bool {
+		return !k.IsLamport() && k != scene.RuleGoalGraph && k != scene.TupleGraph
 	})
 	for i, names := range [][]string{e.Hide, e.Keep, e.Mark} {
 		option := [...]string{"hide", "keep", "mark"}[i]
 		for k, s := range selectors(names) {
 			problem := ""
 			switch qualified := s.Relation != names[k]; {
-			case !ofSteps && (qualified || option == "mark"):
-				problem = "only a step chart, a state table and the lineage of a violation can select single steps"
+			case !ofSteps && option == "mark": // the flag as a whole does not apply
+			case !ofSteps && qualified:
+				problem = "only an outline, a step chart, a state table and a lineage of steps can select single steps"
 			case option == "hide":
 			case qualified && !happens(run, s):
 				problem = "the run has no such message or change; a message belongs to the round in which it is sent"
@@ -73,7 +73,8 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 	}
 	for _, n := range e.Notes {
 		if !shows(n.Text) {
-			list = append(list, fmt.Sprintf("note %s@%d: the figure does not show that round; --times all shows every round", n.Node, n.Time))
+			const hint = "--style lamport --times all shows every round"
+			list = append(list, fmt.Sprintf("note %s@%d: the figure does not show that round; %s", n.Node, n.Time, hint))
 		}
 	}
 	return list
@@ -107,7 +108,7 @@ func whyNotKept(run *eval.Run, name string, figure *scene.Scene) string {
 			first = time
 		}
 	}
-	for _, c := range stateChanges(run, name) {
+	for _, c := range (words{}).stateChanges(run, name) {
 		note(c.Time)
 	}
 	for _, m := range run.Messages() {
@@ -115,14 +116,17 @@ func whyNotKept(run *eval.Run, name string, figure *scene.Scene) string {
 			note(m.Sent)
 		}
 	}
-	isLifeline := func(it scene.Item) bool { return it.Class == "life" }
+	hasLifelines := func(k scene.Kind) bool {
+		return k.IsLamport() || k == scene.StepChart || k == scene.WholeChart || k == scene.Outline
+	}
 	switch {
 	case first == 0 && !everHolds(run, relation):
 		return "the relation is empty throughout this run"
 	case first == 0:
 		return "no tuple of the relation belongs to a running node, so a figure has no place for it"
-	case slices.ContainsFunc(figure.Items, isLifeline):
-		return fmt.Sprintf("the relation does not change in the rounds drawn; it first does at time %d, which --times all shows", first)
+	case slices.ContainsFunc(figure.Kinds, hasLifelines):
+		const hint = "which --style lamport --times all shows"
+		return fmt.Sprintf("the relation does not change in the rounds drawn; it first does at time %d, %s", first, hint)
 	}
 	return "the relation is not in this lineage, or is folded; --full draws the whole lineage, and a space-time diagram every change"
 }

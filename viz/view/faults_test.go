@@ -100,7 +100,7 @@ func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Opti
 	for _, c := range trace.Changes {
 		relation, _, _ := strings.Cut(c.Text, "(")
 		id, _ := p.Lookup(relation)
-		if c.Kind != viz.Missing && !slices.ContainsFunc(relationChanges(judged.Run, []datalog.RelID{id}, nil), sameChange(c)) {
+		if c.Kind != viz.Missing && !slices.ContainsFunc(words{}.relationChanges(judged.Run, []datalog.RelID{id}, nil), sameChange(c)) {
 			t.Errorf("%s: the marked change %+v does not occur in the run", name, c)
 		}
 	}

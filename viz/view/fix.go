@@ -58,9 +58,9 @@ func (s Subject) lineageOfFix(
 	options := s.figureOptions(e, o.Style, o.Height)
 	return within.Context(ctx, func() *scene.Scene {
 		if s.Difference {
-			return figure.LineagesBesideFix(before, after, options)
+			return e.finished(figure.LineagesBesideFix(before, after, options), scene.StepLineage)
 		}
-		return figure.LineageOfFix(before, after, options).Scene
+		return e.finished(figure.LineageOfFix(before, after, options).Scene, scene.StepLineage)
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 // graphBuilder converts a provenance graph to a drawable graph. Leaves that describe the fate of a
 // message or a goal become attributes of their parents.
 type graphBuilder struct {
+	words
 	nodes  []string // of the system
 	graph  *provenance.Graph
 	out    viz.Graph
@@ -20,8 +21,8 @@ type graphBuilder struct {
 	source []provenance.NodeID // by node of out
 }
 
-func newGraphBuilder(title string, run *eval.Run, graph *provenance.Graph) *graphBuilder {
-	f := &graphBuilder{nodes: run.Nodes(), graph: graph, number: map[provenance.NodeID]int{}}
+func (w words) newGraphBuilder(title string, run *eval.Run, graph *provenance.Graph) *graphBuilder {
+	f := &graphBuilder{words: w, nodes: run.Nodes(), graph: graph, number: map[provenance.NodeID]int{}}
 	f.out.Title, f.out.Places = title, f.nodes
 	return f
 }
@@ -32,7 +33,8 @@ func (f *graphBuilder) relation(r datalog.RelID) string { return f.graph.Program
 // label sets the label of a goal or leaf. A helper relation's tuple is described in terms of the
 // source program, as in log("a", 1)@2 is deleted.
 func (f *graphBuilder) label(n *viz.GraphNode, fact datalog.Fact) {
-	subject, predicate := provenance.Phrase(f.graph.Program, fact, !n.Absent)
+	subject, predicate := f.phrase(f.graph.Program, fact, !n.Absent)
+	n.Relation = f.relation(fact.Relation)
 	n.Alike, n.Suffix, n.Label = subject, "", subject
 	if predicate != "" {
 		n.Suffix = " " + predicate

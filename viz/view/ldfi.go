@@ -66,7 +66,7 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	}
 	b.graph, b.run, b.events = graph, run, facts.NewSchema(run.Program()).Input
 	b.affected = affectedRelations(run, b.events)
-	caption := viz.Graph{Title: e.heading(s.Title)}
+	caption := viz.Graph{Title: s.title(e, s.Run)}
 	if derived := b.highlight(supports, n); !derived {
 		alone, err := supports[n-1].Alone(ctx, run)
 		if err != nil {
@@ -89,14 +89,18 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		}
 		var terms []string
 		for _, f := range append(losses, supports[n-1].Falsifier(run.Spec, run.Nodes())...) {
-			terms = append(terms, e.text(f.String()))
+			terms = append(terms, e.fault(f))
 		}
 		caption.Support, caption.Falsifier = fmt.Sprintf("support %d of %d", n, len(supports)), strings.Join(terms, " ∨ ")
 		if !complete {
 			caption.Support = fmt.Sprintf("support %d of at least %d", n, len(supports))
 		}
 	}
-	return b.fit(ctx, caption, o)
+	picture, err := b.fit(ctx, caption, o)
+	if err != nil {
+		return nil, err
+	}
+	return e.finished(picture, scene.TupleGraph), nil
 }
 
 // highlight marks the nodes of all supports, and those of the n-th unless n is 0. It reports false if the

@@ -53,7 +53,7 @@ func (b *tupleBuilder) build(caption viz.Graph, fold bool) (viz.Graph, error) {
 	err := b.attachNotes()
 	if fold && caption.Places == nil {
 		b.out.MergeReplicas(leastReplicas, func(relation string, args []string) string {
-			return b.text(terse(relation + "(" + strings.Join(args, ", ") + ")"))
+			return b.tersely().call(relation, args, noColumn)
 		})
 	}
 	return b.out.AddTo(caption), err
@@ -62,7 +62,7 @@ func (b *tupleBuilder) build(caption viz.Graph, fold bool) (viz.Graph, error) {
 func (b *tupleBuilder) attachNotes() error {
 	for _, note := range b.Notes {
 		k := slices.IndexFunc(b.out.Nodes, func(n tuples.Node) bool {
-			return n.Place == b.node(note.Node) && n.Time <= note.Time && note.Time <= n.Until
+			return n.Place == b.name(note.Node) && n.Time <= note.Time && note.Time <= n.Until
 		})
 		if k < 0 {
 			return &NoteError{note}
@@ -81,10 +81,10 @@ func (b *tupleBuilder) add(id provenance.NodeID) int {
 	name := b.graph.Program.SourceName(n.Relation)
 	var args []tuples.Arg
 	for _, v := range n.Args {
-		args = append(args, tuples.Arg{Text: v.String(), IsNode: isNode(b.run.Nodes(), v)})
+		args = append(args, tuples.Arg{Text: b.tersely().value(v), IsNode: isNode(b.run.Nodes(), v)})
 	}
 	b.out.Nodes = append(b.out.Nodes, tuples.Node{
-		Tuple: b.text(terse(datalog.FormatTuple(name, n.Args))), Relation: name, Args: args, Place: b.node(place),
+		Tuple: b.tersely().tuple(name, n.Args, noColumn), Relation: name, Args: args, Place: b.name(place),
 		Time: n.Time, Until: n.Time, Strong: b.support[id], Lost: b.faulty != nil && len(n.Matches(b.faulty)) == 0,
 	})
 	b.number[id], b.source = len(b.source), append(b.source, id)
@@ -119,7 +119,7 @@ func (b *tupleBuilder) link(id provenance.NodeID, edge tuples.Edge, seen map[vis
 			sends, edge.Message = true, true
 			if b.faulty != nil {
 				if f, lost := b.faulty.Scenario.LostBy(m.From.Text(), m.To.Text(), m.Time); lost {
-					edge.Fault = b.text(f.String())
+					edge.Fault = b.fault(f)
 				}
 			}
 		}

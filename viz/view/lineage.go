@@ -10,10 +10,14 @@ import (
 // Lineage converts an explanation of a run to a drawable graph. It omits the reasons for absences
 // that involve no message or fault.
 func Lineage(title string, run *eval.Run, graph *provenance.Graph) viz.Graph {
-	f := newGraphBuilder(title, run, graph)
+	return words{}.lineage(title, run, graph)
+}
+
+func (w words) lineage(title string, run *eval.Run, graph *provenance.Graph) viz.Graph {
+	f := w.newGraphBuilder(title, run, graph)
 	f.fill()
 	f.prune()
-	f.out.Faults = faultsOf(run.Scenario)
+	f.out.Faults = w.faultsOf(run.Scenario)
 	for i := range f.out.Nodes {
 		f.out.Nodes[i].Cut = f.out.Nodes[i].Cut && f.out.Faults != nil // otherwise it is merely absent
 	}
@@ -23,21 +27,29 @@ func Lineage(title string, run *eval.Run, graph *provenance.Graph) viz.Graph {
 // LineageWithin returns the whole [Lineage] and the graph to show first. If the whole graph exceeds
 // the given number of boxes, that is one sufficient reason.
 func LineageWithin(boxes int, title string, run *eval.Run, graph *provenance.Graph) (shown, whole viz.Graph) {
-	whole = Lineage(title, run, graph)
+	return words{}.lineageWithin(boxes, title, run, graph)
+}
+
+func (w words) lineageWithin(boxes int, title string, run *eval.Run, graph *provenance.Graph) (shown, whole viz.Graph) {
+	whole = w.lineage(title, run, graph)
 	if boxes == 0 || lineage.Fits(whole, boxes) {
 		return whole, whole
 	}
-	return Lineage(title, run, graph.Reason()), whole
+	return w.lineage(title, run, graph.Reason()), whole
 }
 
 // Difference converts an explanation of the failure-free run to a drawable graph, and marks the
 // parts that another run loses. It keeps all derivations, because no single one need include every
 // loss.
 func Difference(title string, run *eval.Run, before *provenance.Graph) viz.Graph {
-	f := newGraphBuilder(title, run, before)
+	return words{}.difference(title, run, before)
+}
+
+func (w words) difference(title string, run *eval.Run, before *provenance.Graph) viz.Graph {
+	f := w.newGraphBuilder(title, run, before)
 	f.fill()
 	f.compare(run)
-	f.out.Faults = faultsOf(run.Scenario)
+	f.out.Faults = w.faultsOf(run.Scenario)
 	return f.out
 }
 

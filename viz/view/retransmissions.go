@@ -13,14 +13,14 @@ import (
 
 // message identifies a message of a trace, and transmission one of its copies.
 type (
-	message      struct{ label, detail, from, to string }
+	message      struct{ tuple, from, to string }
 	transmission struct {
 		message
 		sent int
 	}
 )
 
-func messageOf(m viz.Message) message { return message{m.Label, m.Detail, m.From, m.To} }
+func messageOf(m viz.Message) message { return message{m.Tuple, m.From, m.To} }
 
 // foldRetransmissions lets a message stand for its later copies in a run without faults. A copy stays if
 // its receiver does something new on it.
@@ -56,7 +56,7 @@ func foldRetransmissions(ctx context.Context, t viz.Trace, run *eval.Run) (viz.T
 func effectiveCopies(told *story.Story) map[transmission]bool {
 	ofStep := func(s *story.Step) transmission {
 		name := told.Run.Program().SourceName(s.Tuple.Relation)
-		return transmission{message{name, datalog.FormatArgs(s.Tuple.Args[1:]), s.Node, s.To}, s.Time}
+		return transmission{message{datalog.FormatTuple(name, s.Tuple.Args), s.Node, s.To}, s.Time}
 	}
 	first := map[message]int{}
 	for _, m := range slices.Backward(told.Index.Messages) {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
-	"molly/failure"
 	"molly/internal/base/within"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
@@ -39,30 +38,32 @@ func (s Subject) slanted(ctx context.Context, o lamport.Options) (*scene.Scene, 
 		}
 		for drawn := -1; level >= story.OnChain && (picture == nil || (o.Height > 0 && picture.H > o.Height)); level-- {
 			if steps := told.Drawn(level); len(steps) != drawn {
-				picture, drawn = lamport.Draw(e.trace(s.selectedTrace(told, steps, o, all)), o), len(steps)
+				picture, drawn = lamport.Draw(e.edit(s.selectedTrace(e, told, steps, o, all)), o), len(steps)
 			}
 		}
-		return e.formulas.Resolve(picture)
+		return e.finished(picture, scene.Lamport)
 	})
 }
 
 // selectedTrace returns the trace of some steps, up to the violation.
-func (s Subject) selectedTrace(told *story.Story, steps []*story.Step, o lamport.Options, all bool) viz.Trace {
-	words := wording.Labeler{Story: told, Neutral: o.Neutral}
+func (s Subject) selectedTrace(e *editor, told *story.Story, steps []*story.Step, o lamport.Options, all bool) viz.Trace {
+	labeler := wording.Labeler{Story: told, Labels: e.labels, Templates: e.templates, Neutral: o.Neutral}
 	if s.Show != nil { // the author chooses the boxes
 		steps = slices.DeleteFunc(steps, func(step *story.Step) bool { return step.Refusal().Lasting })
 	}
-	t := withMessages(Trace(s.Title, s.Run, nil), words, steps, all)
-	t.Changes = marks(words, steps)
+	t := e.withMessages(e.trace(s.title(e, s.Run), s.Run, nil), labeler, steps, all)
+	t.Changes = marks(labeler, steps)
 	if s.Show != nil {
 		t.Changes = slices.DeleteFunc(t.Changes, func(c viz.Change) bool { return c.Kind == viz.Missing })
 	}
-	t.Inputs = edited(t.Inputs, func(in *viz.Input) bool { in.Text = terse(in.Text); return true })
+	var terse viz.Trace // its inputs are written like the other boxes
+	e.tersely().addNodeEvents(&terse, told.Run)
+	t.Inputs = terse.Inputs
 	if !told.Violated.Holds || o.Every || o.Times != [2]int{} {
 		return t
 	}
 	last := max(told.Violated.Time, 2)
-	for _, n := range s.editor().Notes {
+	for _, n := range e.Notes {
 		last = max(last, n.Time)
 	}
 	return until(t, last)
@@ -70,37 +71,42 @@ func (s Subject) selectedTrace(told *story.Story, steps []*story.Step, o lamport
 
 // withMessages leaves out the messages that are not among some steps or, with all set, makes them
 // faint.
-func withMessages(t viz.Trace, words wording.Labeler, steps []*story.Step, all bool) viz.Trace {
-	p, total := words.Run.Program(), len(t.Messages)
+func (w words) withMessages(t viz.Trace, labeler wording.Labeler, steps []*story.Step, all bool) viz.Trace {
+	p, total := labeler.Run.Program(), len(t.Messages)
 	t.Messages = edited(t.Messages, func(m *viz.Message) bool {
 		i := slices.IndexFunc(steps, func(s *story.Step) bool {
 			return s.Kind == story.Message && s.Node == m.From && s.To == m.To && s.Time == m.Sent &&
 				s.Message().Delivery.Time == m.Arrives &&
-				p.SourceName(s.Tuple.Relation) == m.Label && strings.HasSuffix(m.Detail, datalog.FormatArgs(s.Tuple.Args[1:]))
+				p.SourceName(s.Tuple.Relation) == m.Relation && strings.HasSuffix(m.Tuple, datalog.FormatArgs(s.Tuple.Args[1:])+")")
 		})
 		if i < 0 {
 			m.Faint = m.Cause == "" || m.Faint
 			return all
 		}
-		_, arguments, _ := strings.Cut(words.Payload(steps[i].Tuple), "(")
-		m.Faint, m.Brief = false, strings.ReplaceAll(strings.TrimSuffix(arguments, ")"), ",", ", ")
-		if !all && steps[i].Message().Delivery.Lost && len(words.Look(steps[i]).Again) > 0 {
-			m.Resent = len(words.Look(steps[i]).Again)
-			m.Cause = failure.Names(words.AllFaults(steps[i]))
+		m.Faint = false
+		if !w.hasTemplate(m.Relation) {
+			arguments := strings.TrimPrefix(labeler.Payload(steps[i].Tuple), m.Label)
+			arguments = strings.TrimSuffix(strings.TrimPrefix(arguments, "("), ")")
+			m.Brief = strings.ReplaceAll(arguments, ",", ", ")
+		}
+		if !all && steps[i].Message().Delivery.Lost && len(labeler.Look(steps[i]).Again) > 0 {
+			m.Resent = len(labeler.Look(steps[i]).Again)
+			m.Cause = strings.Join(w.faults(labeler.AllFaults(steps[i])), ", ")
 		}
 		return true
 	})
 	if len(t.Messages) < total {
-		t.Omitted = words.Omitted(steps)
+		t.Omitted = labeler.Omitted(steps)
 	}
 	return t
 }
 
 // marks returns the boxes on the lifelines.
-func marks(words wording.Labeler, steps []*story.Step) (list []viz.Change) {
+func marks(labeler wording.Labeler, steps []*story.Step) (list []viz.Change) {
 	add := func(node string, time int, kind viz.ChangeKind, tuple datalog.Fact, violating bool) {
-		text := strings.NewReplacer(", ", ", ", ",", ", ").Replace(words.Tuple(tuple, node))
-		list = append(list, viz.Change{Node: node, Time: time, Kind: kind, Text: text, Violating: violating})
+		text := strings.NewReplacer(", ", ", ", ",", ", ").Replace(labeler.Tuple(tuple, node))
+		relation := labeler.Run.Program().SourceName(tuple.Relation)
+		list = append(list, viz.Change{Node: node, Time: time, Kind: kind, Text: text, Relation: relation, Violating: violating})
 	}
 	for _, s := range steps {
 		switch s.Kind {
@@ -114,12 +120,12 @@ func marks(words wording.Labeler, steps []*story.Step) (list []viz.Change) {
 		case story.Still:
 			add(s.Node, s.Time, viz.Held, s.Tuple, false)
 		case story.Refusal, story.Prepare, story.Timeout:
-			list = append(list, viz.Change{Node: s.Node, Time: s.Time, Kind: viz.Blocked, Text: words.Label(s)})
+			list = append(list, viz.Change{Node: s.Node, Time: s.Time, Kind: viz.Blocked, Text: labeler.Label(s)})
 		default: // the trace has its messages, inputs and faults
 		}
 	}
-	for _, c := range words.Conflict {
-		if node, _, ok := About(words.Run.Nodes(), c.Args); ok && !c.Holds && c.Relation != words.Run.Program().Crash {
+	for _, c := range labeler.Conflict {
+		if node, _, ok := About(labeler.Run.Nodes(), c.Args); ok && !c.Holds && c.Relation != labeler.Run.Program().Crash {
 			add(node, c.Time, viz.Missing, c.Fact, true)
 		}
 	}

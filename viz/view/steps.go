@@ -69,8 +69,9 @@ func (f *graphBuilder) step(parent int, goal, id provenance.NodeID, lacking bool
 	n := f.graph.Node(id)
 	rule := f.graph.Program.Rule(n.Rule)
 	absent := n.Kind == provenance.Blocked || n.Kind == provenance.Regrouped
+	head := f.relation(rule.Head.Relation)
 	node := viz.GraphNode{
-		Kind: viz.Rule, Label: f.relation(rule.Head.Relation), Time: n.Time, Absent: absent,
+		Kind: viz.Rule, Label: f.name(head), Relation: head, Time: n.Time, Absent: absent,
 		Title: strings.TrimSpace(f.graph.Program.SourceRule(rule) + "  " + rule.Pos.Short()),
 	}
 	if at, ok := f.location(rule, n.Vars); ok {
@@ -89,7 +90,7 @@ func (f *graphBuilder) step(parent int, goal, id provenance.NodeID, lacking bool
 			node.Kind = viz.Sent
 			node.Label = f.linkLabel(node.Place, f.graph.Node(goal))
 			node.Alike += " " + node.Label
-			node.Title = fmt.Sprintf("%s %s@%d\n%s", f.relation(rule.Head.Relation), node.Label, n.Time, node.Title)
+			node.Title = fmt.Sprintf("%s %s@%d\n%s", f.name(head), node.Label, n.Time, node.Title)
 		}
 	}
 	k := f.add(id, node)
@@ -139,15 +140,15 @@ func (f *graphBuilder) location(rule *datalog.Rule, vars []datalog.Value) (strin
 func (f *graphBuilder) linkLabel(from string, goal *provenance.Node) string {
 	to := "_"
 	if len(goal.Args) > 0 && goal.Args[0].Type() != datalog.Unknown {
-		to = goal.Args[0].String()
+		to = f.value(goal.Args[0])
 		if isNode(f.nodes, goal.Args[0]) {
-			to = goal.Args[0].Text()
+			to = f.name(goal.Args[0].Text())
 		}
 	}
 	if from == "" {
 		from = "_"
 	}
-	return from + " → " + to
+	return f.name(from) + " → " + to
 }
 
 // keeps reports whether a step only persists its goal from the previous round, possibly on stable
@@ -164,10 +165,11 @@ func (f *graphBuilder) keeps(goal provenance.NodeID, step *provenance.Node) bool
 // leaf adds a reason that has no premises.
 func (f *graphBuilder) leaf(parent int, id provenance.NodeID) {
 	n := f.graph.Node(id)
-	label, title := n.Text, n.Text
+	label := f.notation(n.Text)
+	title := label
 	switch n.Kind {
 	case provenance.NoNode:
-		label = n.From.String() + " → " + n.To.String()
+		label = f.value(n.From) + " → " + f.value(n.To)
 		title = label + ": endpoint is not a node"
 	case provenance.Stated:
 		label = f.absentLabel(n.Fact)
@@ -179,10 +181,10 @@ func (f *graphBuilder) leaf(parent int, id provenance.NodeID) {
 		label = f.absentLabel(n.Fact)
 		title = label + ": input not supplied"
 	case provenance.Down:
-		label = n.From.Text() + " is down"
-		title = fmt.Sprintf("%s\n%v", label, n.Fault)
+		label = f.name(n.From.Text()) + " is down"
+		title = label + "\n" + f.fault(n.Fault)
 	case provenance.Up:
-		label = n.From.Text() + " is not down"
+		label = f.name(n.From.Text()) + " is not down"
 		title = label + ": stable storage does not apply"
 	case provenance.False:
 		title += ": false"
@@ -195,7 +197,7 @@ func (f *graphBuilder) leaf(parent int, id provenance.NodeID) {
 	}
 	k := f.add(id, viz.GraphNode{Kind: viz.Leaf, Label: label, Title: title, Time: f.out.Nodes[parent].Time, Absent: true})
 	if n.Kind == provenance.Down {
-		f.out.Nodes[k].Cut, f.out.Nodes[k].Faults = true, []string{n.Fault.String()}
+		f.out.Nodes[k].Cut, f.out.Nodes[k].Faults = true, []string{f.fault(n.Fault)}
 	}
 	f.link(parent, k)
 }
@@ -204,8 +206,8 @@ func (f *graphBuilder) leaf(parent int, id provenance.NodeID) {
 func (f *graphBuilder) addFaults(k int, about *provenance.Node) {
 	n := &f.out.Nodes[k]
 	for _, fault := range about.Faults() {
-		n.Title += "\n" + fault.String()
-		n.Faults = append(n.Faults, fault.String())
+		n.Title += "\n" + f.fault(fault)
+		n.Faults = append(n.Faults, f.fault(fault))
 	}
 }
 

@@ -109,7 +109,7 @@ func affectedNodes(t viz.Trace) []string {
 func terminalTrace(run *eval.Run, reason *provenance.Graph) viz.Trace {
 	matters, nodes := messagesOf(reason), run.Nodes()
 	t := viz.Trace{Nodes: nodes, First: 1, Last: run.EOT()}
-	addNodeEvents(&t, run)
+	words{}.addNodeEvents(&t, run)
 	for _, m := range run.Messages() {
 		if !isNode(nodes, m.From) || !isNode(nodes, m.To) || m.From == m.To {
 			continue
@@ -118,7 +118,7 @@ func terminalTrace(run *eval.Run, reason *provenance.Graph) viz.Trace {
 			continue
 		}
 		for _, d := range run.Deliveries(m) {
-			drawn := delivered(viz.Message{Label: run.Program().SourceName(m.Relation), From: m.From.Text(), To: m.To.Text(), Sent: m.Sent}, d)
+			drawn := words{}.delivered(viz.Message{Label: run.Program().SourceName(m.Relation), From: m.From.Text(), To: m.To.Text(), Sent: m.Sent}, d)
 			drawn.Faint = reason != nil && !changed(drawn) && !matters[keyOf(m)]
 			t.Messages = append(t.Messages, drawn)
 		}

@@ -22,31 +22,40 @@ const maxIdleRounds = 1
 // Trace converts a checked run, with all its messages, for a space-time diagram. Messages that are
 // not in the explanation about (see [Outcome]) are faint. If about is nil, none is.
 func Trace(title string, judged *verify.Judged, about *cause.Explanation) viz.Trace {
+	return words{}.trace(title, judged, about)
+}
+
+func (w words) trace(title string, judged *verify.Judged, about *cause.Explanation) viz.Trace {
 	run := judged.Run
 	p := run.Program()
 	t := viz.Trace{
 		Title: title, Nodes: slices.Clone(run.Nodes()), Outside: map[string]bool{},
-		First: 1, Last: run.EOT(), Quiet: maxIdleRounds, Outcomes: outcomes(judged),
+		First: 1, Last: run.EOT(), Quiet: maxIdleRounds, Outcomes: w.outcomes(judged),
 	}
 	var matters map[messageKey]bool
 	if about != nil {
-		t.Changes, matters = decidingChanges(run, about.Cause), messagesOf(about.Graph)
+		t.Changes, matters = w.decidingChanges(run, about.Cause), messagesOf(about.Graph)
 	}
 	decided := decidedAt(t.Changes, run.EOT())
-	addNodeEvents(&t, run)
-	t.Faults = faultsOf(run.Scenario)
-	t.Bands = bands(run.Scenario)
+	w.addNodeEvents(&t, run)
+	t.Faults = w.faultsOf(run.Scenario)
+	t.Bands = w.bands(run.Scenario)
 	kinds := kindColumns(p)
 	var faults [][]failure.Fault // of each message
 	for _, m := range run.Messages() {
 		drawn := viz.Message{
-			Label: p.SourceName(m.Relation), Detail: datalog.FormatArgs(m.Args[1:]), From: lane(&t, run, m.From), To: lane(&t, run, m.To),
+			Relation: p.SourceName(m.Relation), From: lane(&t, run, m.From), To: lane(&t, run, m.To),
 			Sent: m.Sent, Arrives: m.Sent + 1, Faint: (matters != nil && !matters[keyOf(m)]) || m.Sent >= decided,
 		}
-		drawn.Tuple = datalog.FormatTuple(drawn.Label, m.Args)
-		drawn.Brief = kindOf(p, m, kinds[m.Relation])
+		drawn.Tuple = datalog.FormatTuple(drawn.Relation, m.Args)
+		if w.hasTemplate(drawn.Relation) {
+			drawn.Label = w.tuple(drawn.Relation, m.Args, 0)
+		} else {
+			drawn.Label, drawn.Detail = w.name(drawn.Relation), w.arguments(m.Args[1:])
+			drawn.Brief = w.kindOf(p, m, kinds[m.Relation])
+		}
 		for _, d := range run.Deliveries(m) {
-			t.Messages = append(t.Messages, delivered(drawn, d))
+			t.Messages = append(t.Messages, w.delivered(drawn, d))
 			faults = append(faults, d.Faults())
 		}
 	}
@@ -54,7 +63,7 @@ func Trace(title string, judged *verify.Judged, about *cause.Explanation) viz.Tr
 	for _, v := range judged.Violated {
 		first := v.Written()[0]
 		if node, _, ok := About(run.Nodes(), first.Args); ok {
-			t.Marks = append(t.Marks, viz.Mark{Node: node, Time: first.Time, Text: v.Describe(p)})
+			t.Marks = append(t.Marks, viz.Mark{Node: node, Time: first.Time, Text: w.notation(v.Describe(p))})
 		}
 	}
 	return t
@@ -86,14 +95,14 @@ func kindColumns(p *datalog.Program) map[datalog.RelID][]int {
 }
 
 // kindOf joins the values of a message in some columns, with their names if they are declared.
-func kindOf(p *datalog.Program, m eval.Message, columns []int) string {
+func (w words) kindOf(p *datalog.Program, m eval.Message, columns []int) string {
 	names := p.Relations[p.Delivered(m.Relation)].Columns
 	var values []string
 	for i, v := range m.Args {
 		if !slices.Contains(columns, i) || v.Type() != datalog.Text {
 			continue
 		}
-		text := v.Text()
+		text := w.name(v.Text())
 		if len(names) == len(m.Args) {
 			text = names[i] + "\u00a0" + text
 		}
@@ -124,40 +133,44 @@ func showFaults(scenario failure.Scenario, messages []viz.Message, faults [][]fa
 }
 
 // faultsOf lists the faults of a scenario, without its inputs.
-func faultsOf(scenario failure.Scenario) (list []viz.Fault) {
+func (w words) faultsOf(scenario failure.Scenario) (list []viz.Fault) {
 	for _, f := range scenario {
 		switch {
 		case !f.Kind.IsFault():
 		case !f.Kind.OfLink() && !f.Kind.OfMessage():
-			list = append(list, viz.Fault{Text: f.String(), Time: f.Time, Place: f.Location(), Crash: f.Kind == failure.Crash})
+			list = append(list, viz.Fault{Text: w.fault(f), Time: f.Time, Place: f.Location(), Crash: f.Kind == failure.Crash})
 		default:
-			list = append(list, viz.Fault{Text: f.String(), Time: f.Time})
+			list = append(list, viz.Fault{Text: w.fault(f), Time: f.Time})
 		}
 	}
 	return list
 }
 
 // Title returns a symbolic heading: the program, the failure model and the run's faults.
-func Title(program string, run *eval.Run) string {
-	text := program + "  " + strings.NewReplacer("⟨", "(", "⟩", ")", ", ", ", ", ",", ", ").Replace(run.Spec.String())
+func Title(program string, run *eval.Run) string { return words{}.title(program, run) }
+
+func (w words) title(program string, run *eval.Run) string {
+	text := program + "  " + strings.NewReplacer("⟨", "(", "⟩", ")", ", ", ", ", ",", ", ").Replace(w.model(run.Spec).String())
 	for _, f := range run.Scenario {
-		text += "  " + f.String()
+		text += "  " + w.fault(f)
 	}
 	return text
 }
 
 // Heading is [Title] in words: the program, the failure model, and one line per fault.
-func Heading(program string, run *eval.Run) string {
+func Heading(program string, run *eval.Run) string { return words{}.heading(program, run) }
+
+func (w words) heading(program string, run *eval.Run) string {
 	name := "failure-free run"
-	if n := len(faultsOf(run.Scenario)); n > 0 {
+	if n := len(w.faultsOf(run.Scenario)); n > 0 {
 		name = "run with " + numeral.Count(n, "fault")
 	} else if len(run.Scenario) > 0 {
 		name = "run with " + inputCount(run.Scenario)
 	}
 	text := fmt.Sprintf("%s: %s\nFailure model: %s; %s",
-		program, name, numeral.Count(run.EOT(), "round"), run.Spec.Describe())
-	for _, line := range run.Scenario.Summary() {
-		text += "\n• " + line
+		program, name, numeral.Count(run.EOT(), "round"), w.model(run.Spec).Describe())
+	for _, line := range w.scenario(run.Scenario).Summary() {
+		text += "\n• " + w.unquoted(line)
 	}
 	return text
 }
@@ -220,7 +233,7 @@ func messagesOf(graph *provenance.Graph) map[messageKey]bool {
 
 // outcomes returns the rows below a diagram: pre and post at EOT, the other relations with missing
 // tuples, and the violating tuples of never and of transient relations with their times.
-func outcomes(judged *verify.Judged) []viz.Outcome {
+func (w words) outcomes(judged *verify.Judged) []viz.Outcome {
 	run := judged.Run
 	p := run.Program()
 	var relations []datalog.RelID
@@ -240,9 +253,9 @@ func outcomes(judged *verify.Judged) []viz.Outcome {
 	for _, r := range relations {
 		o := viz.Outcome{Name: p.Relations[r].Name}
 		cell := func(tuple []datalog.Value, missing bool, time int) {
-			node, text, _ := About(run.Nodes(), tuple)
+			node, text, _ := w.about(run.Nodes(), tuple)
 			if text == "" {
-				text = node
+				text = w.name(node)
 			}
 			fact := p.FormatFact(datalog.Fact{Relation: r, Args: tuple, Time: cmp.Or(time, run.EOT())})
 			o.Cells = append(o.Cells, viz.Cell{Node: node, Text: text, Tuple: fact, Missing: missing, Time: time})

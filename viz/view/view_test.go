@@ -203,15 +203,15 @@ pre(M) :- start(M, _)@1; post(M) :- log(_, M);
 	if len(lost.Violated) != 1 {
 		t.Fatalf("violated: %v", lost.Violated)
 	}
-	s := Subject{Title: "right", Run: lost, Space: w.Space}
+	s := Subject{Title: "right", Run: lost, Space: w.Space, Style: LamportDiagram}
 	if picture, err := s.SpaceTime(t.Context(), lamport.Options{Every: true}); err != nil || picture.Title != "right" {
 		t.Errorf("%+v, %v", picture, err)
 	}
 	if picture, err := s.Lineage(t.Context(), nil, lineage.Options{Fold: lineage.Readable}); err != nil || len(picture.Items) == 0 {
 		t.Errorf("%+v, %v", picture, err)
 	}
-	s.Free, s.FreeTitle = free, "left"
-	if picture, err := s.SpaceTime(t.Context(), lamport.Options{}); err != nil || picture.Title != "left | right" {
+	s.Free = free
+	if picture, err := s.SpaceTime(t.Context(), lamport.Options{}); err != nil || picture.Title != "right | right" {
 		t.Errorf("%+v, %v", picture, err)
 	}
 	if _, err := (Subject{Run: free, Space: w.Space}).Lineage(t.Context(), nil, lineage.Options{}); err != ErrNothingViolated {

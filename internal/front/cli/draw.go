@@ -32,8 +32,8 @@ func (f *DrawFlag) RegisterWidth(c *cobra.Command) {
 	flagvalue.Complete(c, "width")
 }
 
-// RegisterSize adds --height and --width. If the command has a numeric --width already, a value with
-// a unit is the figure's.
+// RegisterSize adds --height and --width. If the command has a hidden numeric --width, a value
+// without a unit still sets that.
 func (f *DrawFlag) RegisterSize(c *cobra.Command) {
 	c.Flags().Var(&f.Height, "height", "with --draw, "+heightUsage)
 	flagvalue.Complete(c, "height")
@@ -43,7 +43,7 @@ func (f *DrawFlag) RegisterSize(c *cobra.Command) {
 		return
 	}
 	flag.Value = numberOrLength{flag.Value, &f.width}
-	flag.Usage += "; with a unit, such as 84mm: the width of the --draw figure"
+	flag.Usage, flag.Hidden = "with --draw, fit the figure to this `length`, such as 84mm, 3.3in or 240pt", false
 }
 
 type numberOrLength struct {

@@ -45,6 +45,7 @@ func (f *FigureFlags) Register(c *cobra.Command) {
 		"omit English labels and use only names from the program")
 	flags.BoolVar(&f.letters, "outlines", false,
 		"convert text to outlines, which need no fonts but are not searchable")
+	flags.Lookup("outlines").Hidden = true // it is easily mistaken for --style outline
 	flags.StringVar(&f.Title, "title", "", "replace the generated title")
 	flagvalue.Complete(c, "format", format.Names()...)
 	for _, flag := range []string{"size", "width", "height", "title"} {

@@ -67,7 +67,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	short := abbreviations(s.Program)
 	section := func(title, body string) { verbatim(title, short.Replace(body)) }
 	isInput := func(f failure.Fault) bool { return f.Kind == failure.Input }
-	faults := p.faults(slices.DeleteFunc(slices.Clone(f.Scenario), isInput))
+	faults := slices.DeleteFunc(slices.Clone(f.Scenario), isInput).Summary()
 	section("Faults", cmp.Or(strings.Join(faults, "\n"), "none")+"\n")
 	section("Inputs", inputLines(f.Scenario))
 	title, violated := "Violated", violations(s, verify.Separate(s.Program, f.Violated), why.Cause)

@@ -3,7 +3,6 @@ package text
 import (
 	"cmp"
 
-	"molly/failure"
 	"molly/internal/explain/cause"
 	"molly/internal/explain/outline"
 	"molly/internal/explain/wording"
@@ -14,8 +13,6 @@ import (
 type Style struct {
 	Colour bool // use ANSI escape sequences
 	Boxes  bool // draw tables with box-drawing characters instead of ASCII
-	// EachLoss lists every lost message, instead of summarizing related losses.
-	EachLoss bool
 	// Width is the number of columns to which a cause is fitted. It is at most 120, and 0 selects that.
 	Width int
 }
@@ -58,14 +55,6 @@ func (s Style) indentedWidth() int { return min(cmp.Or(s.Width, widest), widest)
 
 func (s Style) painter(c Colour) func(string) string {
 	return func(text string) string { return s.Paint(c, text) }
-}
-
-// faults describes the faults of a scenario in words.
-func (s Style) faults(list failure.Scenario) []string {
-	if s.EachLoss {
-		return list.Describe()
-	}
-	return list.Summary()
 }
 
 // Colour is a terminal colour, named by its meaning.

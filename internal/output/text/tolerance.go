@@ -72,7 +72,7 @@ func Tolerance(w io.Writer, style Style, specs []Tolerated) error {
 	p.paragraph(t.Table.Notes())
 	for _, row := range t.breaks() {
 		p.section(row.Name + " " + t.Table.Describe(row))
-		for _, fault := range p.faults(row.Decisive().Scenario) {
+		for _, fault := range row.Decisive().Scenario.Summary() {
 			p.printf("  - %s\n", fault)
 		}
 		p.printf("  %s\n  To reproduce: %s\n", strings.Join(t.Table.DescribeViolation(row), "\n  "), t.Command(row))

@@ -28,7 +28,7 @@ func ToleranceMarkdown(w io.Writer, specs []Tolerated) error {
 	}
 	for _, row := range t.breaks() {
 		p.printf("\n### %s %s\n\n", row.Name, markdownEscapes.Replace(t.Table.Describe(row)))
-		for _, fault := range p.faults(row.Decisive().Scenario) {
+		for _, fault := range row.Decisive().Scenario.Summary() {
 			p.printf("- %s\n", markdownEscapes.Replace(fault))
 		}
 		p.printf("\n%s\n\n    %s\n", prose(t.Table.DescribeViolation(row)), t.Command(row))

@@ -43,9 +43,12 @@ func drawOutline(summary *outline.Outline, o Options) Figure {
 	}
 	rows = append(rows, c.turn(words)...)
 	script.Nodes = c.namesIn(rows)
+	total := len(rows)
 	rows = slices.DeleteFunc(rows, func(r chart.Row) bool { return !c.Within(r.Time) })
 	c.addKey(&script)
-	return Figure{Scene: chart.DrawOutline(script, rows, c.Canvas.Options), Steps: steps}
+	picture := chart.DrawOutline(script, rows, c.Canvas.Options)
+	picture.Uncut = o.Times != [2]int{} && len(rows) == total
+	return Figure{Scene: picture, Steps: steps}
 }
 
 // turn returns the rows of the loop of a stuck run.
