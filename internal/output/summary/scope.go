@@ -18,7 +18,7 @@ import (
 // Scope states what a result covers, assumes and leaves out. The text, HTML and JSON reports all render it, so
 // that none of them claims more than another.
 type Scope struct {
-	statements map[Topic][]Statement
+	statements map[Topic][]phrase
 
 	// Some of the statements, for machine-readable output.
 	Assumed       []string
@@ -57,9 +57,11 @@ func (t Topic) Warns() bool {
 }
 
 // Statement is a phrase, and optionally a command that goes below it.
-type Statement struct {
-	Text, Command string
+type Statement struct{ Text, Command string }
 
+// phrase is a statement as a scope stores it.
+type phrase struct {
+	Statement
 	advice string // what the user can try; [Scope.Rows] appends it to Text
 	// isModel marks a statement that follows from the nodes and the failure model, which a table words from their values.
 	isModel bool
@@ -94,17 +96,17 @@ func (s *Scope) Add(topic Topic, format string, args ...any) {
 
 // AddCommand adds a statement, unless its topic has it already.
 func (s *Scope) AddCommand(topic Topic, text, command string) {
-	s.add(topic, Statement{Text: text, Command: command})
+	s.add(topic, phrase{Statement: Statement{text, command}})
 }
 
 // addModel adds a statement about the nodes or the failure model.
 func (s *Scope) addModel(topic Topic, format string, args ...any) {
-	s.add(topic, Statement{Text: fmt.Sprintf(format, args...), isModel: true})
+	s.add(topic, phrase{Text: fmt.Sprintf(format, args...), isModel: true})
 }
 
-func (s *Scope) add(topic Topic, added Statement) {
+func (s *Scope) add(topic Topic, added phrase) {
 	if s.statements == nil {
-		s.statements = map[Topic][]Statement{}
+		s.statements = map[Topic][]phrase{}
 	}
 	if !slices.Contains(s.statements[topic], added) {
 		s.statements[topic] = append(s.statements[topic], added)
@@ -156,10 +158,10 @@ func (s *Scope) model(program *datalog.Program, nodes []string, bounds *failure.
 }
 
 func (s *Scope) assume(format string, args ...any) {
-	s.addAssumption(Statement{Text: fmt.Sprintf(format, args...)})
+	s.addAssumption(phrase{Text: fmt.Sprintf(format, args...)})
 }
 
-func (s *Scope) addAssumption(assumed Statement) {
+func (s *Scope) addAssumption(assumed phrase) {
 	s.Assumed = append(s.Assumed, assumed.Text+assumed.advice)
 	s.add(AssumedRow, assumed)
 }
@@ -171,7 +173,7 @@ func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []str
 	times, counts := claim.Limits(program, spec)
 	for _, limit := range counts {
 		advice := fmt.Sprintf(", which can hide a bug (try \"up to %d times\")", limit.Times+1)
-		s.add(InputsRow, Statement{Text: fmt.Sprint(limit), advice: advice})
+		s.add(InputsRow, phrase{Text: fmt.Sprint(limit), advice: advice})
 	}
 	for _, cutoff := range times {
 		s.Add(ExcludedRow, "%s", cutoff)
@@ -184,7 +186,7 @@ func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []str
 		s.addModel(ExcludedRow, "%s", strings.Join(builtIn, ", "))
 	}
 	if modeled := slices.DeleteFunc(slices.Clone(kinds), HasToleranceRow); len(modeled) > 0 {
-		s.add(ExcludedRow, Statement{Text: strings.Join(modeled, ", "), advice: " (see molly help cookbook)", isModel: true})
+		s.add(ExcludedRow, phrase{Text: strings.Join(modeled, ", "), advice: " (see molly help cookbook)", isModel: true})
 	}
 }
 

@@ -30,7 +30,7 @@ const longerRuns = "longer runs"
 
 // ProveLongerRuns adds the theorem of a further search to the scope of a verdict under given bounds.
 func (s *Scope) ProveLongerRuns(theorem string) {
-	s.statements[ExcludedRow] = slices.DeleteFunc(s.statements[ExcludedRow], func(excluded Statement) bool {
+	s.statements[ExcludedRow] = slices.DeleteFunc(s.statements[ExcludedRow], func(excluded phrase) bool {
 		return excluded.Text == longerRuns
 	})
 	s.Add(ProvedRow, "%s", theorem)

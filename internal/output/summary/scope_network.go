@@ -19,7 +19,7 @@ const anySpeedHint = " For nodes of any speed, add --pauses any."
 // equalSpeeds states that an asynchronous network does not make the nodes asynchronous.
 func (s *Scope) equalSpeeds(spec failure.Spec) {
 	if spec.Async && spec.Pauses != failure.Unlimited {
-		s.addAssumption(Statement{Text: "no node falls behind unless it is paused.", advice: anySpeedHint})
+		s.addAssumption(phrase{Text: "no node falls behind unless it is paused.", advice: anySpeedHint})
 	}
 }
 

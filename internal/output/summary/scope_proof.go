@@ -42,7 +42,7 @@ func (s *Scope) proofLimits(program *datalog.Program, t *decide.Theorem) {
 		s.assume("crashes stop too, so the protocol has time to react to them.")
 	}
 	if timing := t.Claim.Timing(); timing != nil {
-		s.addAssumption(Statement{Text: "the proof is for this timing: " + strings.Join(timing, ", ") + ".", isModel: true})
+		s.addAssumption(phrase{Text: "the proof is for this timing: " + strings.Join(timing, ", ") + ".", isModel: true})
 	}
 	switch {
 	case !extent.AnyNetwork:

@@ -136,7 +136,7 @@ grows = reached in the proof for small values`
 		Command: "prove [Max=3]",
 	}
 	if got := s.Rows(ProvedRow); len(got) != 1 || got[0].Statements[0] != statement {
-		t.Errorf("the rows of the proof are %v, want %v", got, statement)
+		t.Errorf("the rows of the proof are %q, want %q", got, statement)
 	}
 }
 
