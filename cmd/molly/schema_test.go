@@ -30,6 +30,7 @@ import (
 	"molly/node/trace"
 	"molly/verify/expect"
 	"molly/verify/prove"
+	"molly/verify/repair"
 )
 
 // judge validates command output against the schema, and records the keys that occur.
@@ -263,6 +264,19 @@ func TestOutputFitsSchema(t *testing.T) {
 	})
 	j.encode(t, "check-certificate", wire.CheckCertificate{
 		Schema: wire.Schema, Valid: true, Eventual: &wire.Eventual{Caps: "term=2"},
+	})
+	// These need a doubt, or a long further search.
+	const doubt = "a warning can hide a violation"
+	j.encode(t, "check-certificate", wire.CheckSizes{Schema: wire.Schema, Inconclusive: doubt, Sizes: []wire.CheckedSize{}})
+	j.encode(t, "check-certificate", wire.CheckTable{Schema: wire.Schema, Inconclusive: doubt, Axes: []wire.Axis{}, Cells: []wire.CheckedCell{}})
+	j.encode(t, "prove", wire.Sizes{Schema: wire.Schema, Sizes: []wire.Size{{Remark: doubt}}})
+	j.encode(t, "repair", wire.Repair{
+		Schema: wire.Schema, Spec: spec, Verdict: "counterexample", Warnings: []wire.Diagnostic{}, Rejected: map[string]int{},
+		Suggestions: []wire.Suggestion{{Kind: repair.Stable, Position: &wire.Position{}, Certified: []failure.Bounds{}, Proof: "unknown", Doubt: doubt}},
+	})
+	j.encode(t, "verify", wire.Verify{
+		Schema: wire.Schema, Verdict: "certified", Spec: spec, Scenarios: "1", Combinations: "1", JudgedAt: "every time",
+		Warnings: []wire.Diagnostic{}, Margin: fragile, Further: &wire.Reach{Answer: "proved", Claim: &wire.Claim{Conditions: []string{"the cap term=2"}}},
 	})
 	j.encode(t, "live", nodejson.Live{
 		Schema: wire.Schema, Verdict: "failed", Search: &nodejson.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &nodejson.LiveQuantiles{}, Assertions: map[string]bool{"a": true}, Untried: []string{"kill"},

@@ -81,27 +81,34 @@ func newBody(whole Span, tokens []syntax.Token, t *syntax.Tree) *Rule {
 
 // premises returns the span of each premise of a conjunction with the given tokens.
 func premises(file int, tokens []syntax.Token, body *syntax.Body) (list []Span) {
-	parts := split(tokens)
-	exact := len(parts) == len(body.Literals)
-	var premise []syntax.Token
-	for _, part := range parts {
-		// A count can contain commas, so only the parser knows where such a premise ends.
-		premise = append(premise, part...)
-		if exact || isPremise(premise) {
-			list, premise = append(list, spanOf(file, premise)), nil
+	var counts []*syntax.Count
+	for _, l := range body.Literals {
+		if l.Compare != nil {
+			counts = slices.Concat(counts, countsIn(l.Compare.Left), countsIn(l.Compare.Right))
+		}
+	}
+	for _, part := range split(tokens) {
+		at := spanOf(file, part)
+		// A count can contain commas outside parentheses.
+		continues := func(c *syntax.Count) bool { return c.Open.Pos.Offset < at.Start && at.Start <= c.Close.Pos.Offset }
+		if slices.ContainsFunc(counts, continues) {
+			list[len(list)-1].End = at.End
 		} else {
-			premise = append(premise, syntax.Token{Value: ","})
+			list = append(list, at)
 		}
 	}
 	return list
 }
 
-func isPremise(tokens []syntax.Token) bool {
-	text := "p(X) :-"
-	for _, t := range tokens {
-		text += " " + t.Value
+// countsIn returns the outermost counts of an expression, which may be nil.
+func countsIn(e *syntax.Expr) []*syntax.Count {
+	switch {
+	case e == nil:
+		return nil
+	case e.Count != nil:
+		return []*syntax.Count{e.Count}
 	}
-	return syntax.Parse("", text+";").Clauses[0].Tree() != nil
+	return slices.Concat(countsIn(e.Left), countsIn(e.Right))
 }
 
 func newDeclaration(whole Span, c *syntax.Clause) *Declaration {
