@@ -51,7 +51,8 @@ func (b *builder) listDeliveries(waiting []int, arrives []circuit.Lit) {
 func (b *builder) listSendings() {
 	conditions := map[string][]circuit.Lit{}
 	for _, s := range b.sending {
-		conditions[s.Key()] = append(conditions[s.Key()], s.lit)
+		key := s.Key()
+		conditions[key] = append(conditions[key], s.lit)
 	}
 	for i, x := range b.Messages {
 		b.Messages[i].Sends = b.Circuit.Or(conditions[x.Key()]...)

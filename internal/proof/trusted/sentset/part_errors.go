@@ -33,12 +33,18 @@ func (b *builder) addPartError(d *datalog.Part, part Tuple, problem PartProblem,
 	}
 }
 
-// checkHeaders requires one header for a part of the round, given those that match it.
-func (b *builder) checkHeaders(d *datalog.Part, part conditional, headers []conditional) {
-	c, sent := b.Circuit, newTally(2)
+// countHeaders counts those of some headers that the round sends, up to two.
+func (b *builder) countHeaders(headers []conditional) tally {
+	sent := newTally(2)
 	for _, header := range headers {
-		sent.add(c, header.lit)
+		sent.add(b.Circuit, header.lit)
 	}
+	return sent
+}
+
+// checkHeaders requires one header for a part of the round, given the count of those that match it.
+func (b *builder) checkHeaders(d *datalog.Part, part conditional, sent tally) {
+	c := b.Circuit
 	b.addPartError(d, part.Tuple, Orphaned, c.And(part.lit, sent[1].Not()))
 	b.addPartError(d, part.Tuple, Contested, c.And(part.lit, sent[2]))
 }

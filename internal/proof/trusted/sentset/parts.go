@@ -132,9 +132,14 @@ func (b *builder) sendParts() {
 			matching[address] = append(matching[address], header)
 			b.leaves[header.Key()] = header.lit
 		}
+		counts := map[string]tally{}
 		for _, part := range b.sendingsOf(d.Relation) {
-			headers := matching[m.addressOfPart(d, part.Tuple)]
-			b.checkHeaders(d, part, headers)
+			address := m.addressOfPart(d, part.Tuple)
+			headers := matching[address]
+			if counts[address] == nil {
+				counts[address] = b.countHeaders(headers)
+			}
+			b.checkHeaders(d, part, counts[address])
 			if m.tiedColumns(d) == nil { // it is recorded like any other message
 				b.leaves[part.Key()] = part.lit
 				continue
@@ -156,10 +161,11 @@ func (b *builder) sendingsOf(id datalog.RelID) (list []conditional) {
 		if s.Relation != id {
 			continue
 		}
-		if i, known := index[s.Key()]; known {
+		key := s.Key()
+		if i, known := index[key]; known {
 			list[i].lit = b.Circuit.Or(list[i].lit, s.lit)
 		} else {
-			index[s.Key()] = len(list)
+			index[key] = len(list)
 			list = append(list, s)
 		}
 	}

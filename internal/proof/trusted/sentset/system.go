@@ -71,6 +71,13 @@ func (s *System) Tuples(id datalog.RelID) []eval.Conditional { return s.round.Tu
 // tupleWork is the work of naming and sorting a tuple, besides that of the evaluator.
 const tupleWork = 20
 
+// A growing system can send many parts for each latch. Each needs an escape and conditions for its errors, which take
+// partWork once the tables of more than fewParts have outgrown the caches.
+const (
+	partWork = 120
+	fewParts = 4096
+)
+
 // Ground returns the system for the current universe. The error is the context's or an
 // *eval.LimitError.
 func (m *Model) Ground(ctx context.Context) (*System, error) {
@@ -90,6 +97,7 @@ func (m *Model) Ground(ctx context.Context) (*System, error) {
 		if !b.findOptions() {
 			b.finish()
 			meter.Charge(ctx, tupleWork*meter.Work(len(b.leaves)))
+			meter.Charge(ctx, partWork*meter.Work(max(len(b.leaves)-fewParts, 0)))
 			return b.System, nil
 		}
 	}
