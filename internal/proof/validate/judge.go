@@ -7,7 +7,6 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/internal/runs/random"
 	"molly/internal/spec/obligation"
 	"molly/verify"
 )
@@ -25,7 +24,7 @@ type run struct {
 
 // evaluate runs some faults with the ordinary evaluator.
 func (v *validation) evaluate(ctx context.Context, o verify.Options, faults []failure.Fault) (*run, error) {
-	subject, err := random.SubjectOf(v.Program, o, faults)
+	subject, err := v.replayer.SubjectOf(v.Program, o, faults)
 	if err != nil {
 		return nil, err
 	}

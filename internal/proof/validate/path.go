@@ -21,6 +21,8 @@ type path struct {
 	state   []cdcl.Literal // by latch
 	values  []cdcl.Literal // by node of the circuit, in the current step; 0 until it is needed
 	work    meter.Work     // in quarters of a unit; not yet charged
+
+	open, implied []cdcl.Literal // buffers for the latest gate
 }
 
 // clauseWork is the work of a clause of the solver, relative to that of reading a gate's input.
@@ -109,14 +111,16 @@ func (p *path) encode(l circuit.Lit) cdcl.Literal {
 	if slices.ContainsFunc(children, isFalse) { // the other children then need no encoding
 		return -p.always
 	}
-	var open []cdcl.Literal
+	if slices.ContainsFunc(children, func(child circuit.Lit) bool { return p.literal(child) == -p.always }) {
+		return -p.always
+	}
+	open := p.open[:0]
 	for _, child := range children {
-		if value := p.literal(child); value == -p.always {
-			return value
-		} else if value != p.always {
+		if value := p.literal(child); value != p.always { // it is encoded by now
 			open = append(open, value)
 		}
 	}
+	p.open = open
 	slices.Sort(open)
 	return p.conjunction(slices.Compact(open))
 }
@@ -130,11 +134,12 @@ func (p *path) conjunction(values []cdcl.Literal) cdcl.Literal {
 	}
 	p.work += clauseWork * meter.Work(len(values))
 	gate := p.solver.NewVar()
-	implied := []cdcl.Literal{gate}
+	implied := append(p.implied[:0], gate)
 	for _, value := range values {
 		p.solver.Add(-gate, value)
 		implied = append(implied, -value)
 	}
 	p.solver.Add(implied...)
+	p.implied = implied
 	return gate
 }

@@ -15,6 +15,7 @@ package validate
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"molly/dedalus/datalog"
 	"molly/eval"
@@ -111,7 +112,9 @@ type validation struct {
 	Statement
 	Result
 	simulators map[shape]*random.Simulator
-	limit      error // the latest one that has ended a phase
+	replayer   random.Replayer
+	repeats    *repeats // of the current phase
+	limit      error    // the latest one that has ended a phase
 }
 
 // Check validates a proof that has taken some work. It is deterministic, because it has its own budget and ignores
@@ -128,7 +131,8 @@ func Check(ctx context.Context, c Statement, proving meter.Work) Result {
 		if v.ended() {
 			break
 		}
-		limited, cancel := meter.WithLimit(ctx, phase.work)
+		v.repeats = newRepeats(meter.NewBudget(phase.work))
+		limited, cancel := v.repeats.budget.Limit(ctx)
 		phase.run(limited)
 		cancel()
 	}
@@ -238,35 +242,45 @@ func (v *validation) sample(ctx context.Context) {
 		system = v.System()
 	}
 	for number := 0; number < shortRuns && !v.ended(); number++ {
-		r, err := v.shortRun(ctx, number)
-		if err != nil {
+		if err := v.shortRun(ctx, number, system); err != nil {
 			v.stop(ctx, err)
 			return
-		}
-		v.ShortRuns++
-		v.judge(ctx, r)
-		if system != nil && !v.ended() {
-			v.Mismatch = system.findImage(ctx, r, v.EarliestEnd)
-			if v.Mismatch == nil && ctx.Err() == nil {
-				v.Images++
-			}
 		}
 	}
 }
 
-// shortRun evaluates the short run with some number. The first ignores the budget, so that even the largest spec has one.
-func (v *validation) shortRun(ctx context.Context, number int) (_ *run, err error) {
+// shortRun tests the short run with some number. The first is evaluated whatever the budget, so that even the largest
+// spec has one. The system may be nil.
+func (v *validation) shortRun(ctx context.Context, number int, system *System) (err error) {
+	evaluating := ctx
 	if number == 0 {
-		ctx = context.WithoutCancel(ctx)
+		evaluating = context.WithoutCancel(ctx)
 	}
 	s := v.shapeOf(number)
 	var faults []failure.Fault
 	if number != 1 {
-		if faults, err = v.draw(ctx, s); err != nil {
-			return nil, err
+		if faults, err = v.draw(evaluating, s); err != nil {
+			return err
 		}
 	}
-	return v.evaluate(ctx, v.Options(s.eot, s.eff), faults)
+	passed := v.repeats.passes(fmt.Sprint("run ", s.eot, s.eff, " ", failure.Names(faults)), func() bool {
+		var r *run
+		if r, err = v.evaluate(evaluating, v.Options(s.eot, s.eff), faults); err != nil {
+			return false
+		}
+		v.judge(ctx, r)
+		if system != nil && !v.ended() {
+			v.Mismatch = system.findImage(ctx, r, v.EarliestEnd, v.repeats)
+		}
+		return !v.ended() && ctx.Err() == nil
+	})
+	if err == nil {
+		v.ShortRuns++
+	}
+	if passed && system != nil {
+		v.Images++
+	}
+	return err
 }
 
 // draw returns the faults and inputs of a random run.

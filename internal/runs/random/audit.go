@@ -6,7 +6,6 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
-	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/spec/clock"
@@ -81,21 +80,6 @@ func AuditRuns(ctx context.Context, source *datalog.Program, o verify.Options, q
 			yield(nil, err)
 		}
 	}
-}
-
-// SubjectOf prepares the runs of some faults with the ordinary evaluator.
-func SubjectOf(source *datalog.Program, o verify.Options, faults []failure.Fault) (s obligation.Subject, _ error) {
-	p, err := source.WithScenario(o.Nodes, o.Spec, faults)
-	if err != nil {
-		return s, err
-	}
-	s = obligation.Subject{Spec: o.Spec, OnlyExpected: o.Outcomes == verify.FailureFree}
-	s.Spec.Inputs = p.Choices()
-	if s.Scenario, err = s.Spec.Inputs.FindAll(faults); err != nil {
-		return s, err
-	}
-	s.Evaluator, err = eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
-	return s, err
 }
 
 // Outlast runs some faults for at least the given rounds beyond EOT. It returns the run up to its first tuple
