@@ -44,6 +44,7 @@ type Problem struct {
 	fallsBack bool       // see [Verify]
 	// onlyViolations skips vacuity and claims.
 	onlyViolations bool
+	discardsProofs bool // a proof only ends the search; see [Margin]
 	beyondGiven    bool // the user has given the bounds of Spec; see [Further]
 	leastRounds    int  // for which a run is followed before it counts as stuck; see [scheduler.misjudged]
 }

@@ -56,13 +56,18 @@ func (b *budget) left() meter.Work { return max(b.effort*3/2-2*b.effort/sparePar
 
 // until returns a context that ends with the first work after which a condition holds.
 func until(parent context.Context, needless func() bool) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(parent)
+	return untilCause(parent, needless, context.Canceled)
+}
+
+// untilCause is [until] with a cause.
+func untilCause(parent context.Context, ends func() bool, cause error) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancelCause(parent)
 	return meter.With(ctx, func(work meter.Work) {
 		meter.Charge(parent, work)
-		if needless() {
-			cancel()
+		if ends() {
+			cancel(cause)
 		}
-	}), cancel
+	}), func() { cancel(nil) }
 }
 
 func workOf(effort int) meter.Work {

@@ -11,14 +11,16 @@ import (
 // furtherEffort limits the search for the doubts about a proof of [Further].
 const furtherEffort = 2
 
-// Further looks beyond the bounds of a certified problem, with about a second of work or the given work
-// if that is more. The verdict is an unminimized counterexample, the largest certified one, or nil.
+// Further looks beyond the bounds of a certified problem, with at most about a second of work or the given work
+// if that is more. It ends once no search has a prospect. The verdict is an unminimized counterexample, the largest
+// certified one, or nil.
 func Further(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
 	given := p.Spec
 	p.OpenEOT, p.OpenEFF = true, given.EFF > 1
 	p.onlyViolations, p.beyondGiven = true, true
 	s := newScheduler(p)
 	s.status.send = progress
+	s.prospects = &prospects{}
 	d := s.deepening
 	switch {
 	case s.problem.everyEFF:

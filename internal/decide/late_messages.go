@@ -102,6 +102,7 @@ func Margin(ctx context.Context, p Problem, work meter.Work) (shortest *prove.Wi
 	if !applies || p.Spec.Async || !measuresTime(p.Program) {
 		return nil
 	}
+	p.discardsProofs = true
 	var spent meter.Work
 	ctx, end := worktrace.Begin(meter.Counting(ctx, &spent), "longer delays")
 	defer end()

@@ -37,6 +37,8 @@ type scheduler struct {
 	start    time.Time
 	provedAt meter.Work      // the work of the exact searches when a proof lacked only its recovery time
 	early    *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
+
+	prospects *prospects // nil unless a search ends once it has none; see [Further]
 }
 
 // An engine is a search with the rules for its turns.
@@ -58,7 +60,7 @@ func newScheduler(p Problem) *scheduler {
 	s.guide = &guide{problem: problem, known: known}
 	s.attempts = map[search]*portfolio.Attempt{}
 	for _, name := range proofSearches {
-		s.attempts[name] = &portfolio.Attempt{InTrial: true}
+		s.attempts[name] = &portfolio.Attempt{InTrial: true, Discarded: p.discardsProofs}
 	}
 	return s
 }
@@ -96,6 +98,11 @@ func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
 		limited, cancel := s.budget.turns.LimitWithOverdraft(ctx, func() meter.Work { return s.overtime(e.name) })
 		defer cancel()
 		ctx = limited
+	}
+	if s.prospects != nil {
+		hopeful, cancel := s.whileHopeful(ctx, e.name)
+		defer cancel()
+		ctx = hopeful
 	}
 	if !e.needless() {
 		needed, cancel := until(ctx, e.needless)

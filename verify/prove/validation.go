@@ -77,7 +77,8 @@ func (r *Result) review(ctx context.Context, p *datalog.Program, work meter.Work
 // claims lists the statements of a result that need a validation.
 func (r *Result) claims(p *datalog.Program) (claims []validate.Statement) {
 	o, recovery := r.Options, validate.OnlySafety
-	if o.attempt().NeedsPass && r.Verdict == Proved && r.Grounds().Grade() != verify.GradePass {
+	lacksPass := o.attempt().NeedsPass && r.Verdict == Proved && r.Grounds().Grade() != verify.GradePass
+	if lacksPass || o.attempt().Discarded {
 		return nil
 	}
 	if r.Verdict == Proved {

@@ -84,6 +84,26 @@ func TestOnlyADiscardedProofIsNotValidated(t *testing.T) {
 	}
 }
 
+func TestADiscardedAttemptIsNotValidated(t *testing.T) {
+	withValidation(t)
+	p, o := problem(t, "delivery/ack", "")
+	o.Attempt = &portfolio.Attempt{Discarded: true}
+	if r, err := Prove(t.Context(), p.Datalog(), o); err != nil || r.Verdict != Proved || r.ValidationWork > 0 {
+		t.Errorf("got %s after %+v, %v", r.Verdict, r.Validation, err)
+	}
+}
+
+// A table keeps the proof of each cell, and a callback would keep all searches of that cell.
+func TestAResultKeepsNoCallback(t *testing.T) {
+	p, o := problem(t, "delivery/ack", "")
+	o.Progress, o.Interim = func(Progress) {}, func(*Result) {}
+	r, err := Prove(t.Context(), p.Datalog(), o)
+	must(t, err)
+	if r.Options.Progress != nil || r.Options.Interim != nil {
+		t.Error("the result has a callback")
+	}
+}
+
 // unreviewed returns the result of the searches, which still has the system that they proved.
 func unreviewed(t *testing.T, p *dedalus.Program, o Options, work meter.Work) *Result {
 	ctx, cancel := meter.WithLimit(t.Context(), work)
@@ -251,6 +271,9 @@ func TestValidationCountsItsRuns(t *testing.T) {
 	must(t, err)
 	if v := r.Validation; min(v.Searches, v.LongRuns, v.ShortRuns, v.Images) == 0 {
 		t.Errorf("a phase has done nothing: %+v", v)
+	}
+	if v := r.Validation; v.Images < 130 || r.ValidationWork > meter.Second/20 {
+		t.Errorf("repeated runs are tested again: %+v take %d", v, r.ValidationWork)
 	}
 }
 

@@ -50,9 +50,19 @@ func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Fu
 		}
 	}
 	if !further.Fails() && r.Question.Spec.EFF > 1 {
-		further.Margin = r.margin(ctx, r.problem(), max(r.work, meter.Second)-spent)
+		further.Margin = r.margin(ctx, r.problem(), r.marginWork(spent, further.Proves()))
 	}
 	return further
+}
+
+// marginWork returns the work for longer delays, after the search beyond the bounds has spent some. If that could not
+// decide the stated delay, longer ones get only what it has left of its usual work.
+func (r Result) marginWork(spent meter.Work, proved bool) meter.Work {
+	usual := max(r.work, meter.Second) / 2
+	if proved {
+		return max(usual-spent, usual/2)
+	}
+	return usual - spent
 }
 
 // beyondProof follows a pass without bounds.

@@ -33,6 +33,8 @@ type Attempt struct {
 	Provers Selection // set by the caller
 	// NeedsPass is set by a caller that discards a proof which is no pass. Such a proof is not validated.
 	NeedsPass bool
+	// Discarded is set by a caller that discards every proof, because it seeks only violations. None is validated.
+	Discarded bool
 
 	Prospect Prospect // the best among the provers that still run
 	InTrial  bool     // one of them has not had its trial
