@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
+	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
@@ -28,6 +29,13 @@ type watching struct {
 	last      *verify.Verdict // the previous verdict, or nil
 	lastProof string          // see [text.Standing]
 	history   verification.History
+	shown     *shownResult // nil unless a change of comments would leave the latest result valid
+}
+
+// shownResult describes the result of a round that has no counterexample.
+type shownResult struct {
+	version *verification.Version
+	clean   bool // it is a pass, without a warning or a failed expectation whose line the user would look up
 }
 
 func (t *tool) watchCommand() *cobra.Command {
@@ -77,12 +85,19 @@ func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []
 	if err != nil {
 		return err
 	}
-	terminal.Clear(w.tool.Stdout)
 	t, flags := newTool(w.tool.Within(w.command.Context())), w.flags
 	flags.sources.open = watcher.Open
 	for _, file := range w.files { // the loader adds all other paths, if the round gets that far
 		watcher.Add(file)
 	}
+	if w.resultStands(t, flags.sources) {
+		_ = text.Saved(&t.Out, w.tool.style, changed) // writing to a buffer cannot fail
+		t.Printf("only comments have changed, so the result above stands\n")
+		_ = text.Since(&t.Out, w.tool.style, w.last, text.Standing{Verdict: w.last, Proof: w.lastProof, LastProof: w.lastProof})
+		return t.Flush()
+	}
+	w.shown = nil
+	terminal.Clear(w.tool.Stdout)
 	if len(changed) > 0 {
 		_ = text.Saved(&t.Out, w.tool.style, changed) // writing to a buffer cannot fail
 		_ = t.Flush()                                 // a write error is reported at the end of the round
@@ -119,12 +134,15 @@ func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []
 		if err := t.Flush(); err != nil {
 			return err
 		}
-		err := t.checkExpectations(flags.sources, w.files)
+		hold, err := t.checkExpectations(flags.sources, w.files)
 		if cause := context.Cause(ctx); cause != nil {
 			return cause
 		}
 		if err != nil {
 			t.Complain(classify(err).Text)
+		} else if w.canStand(flags.found, end) {
+			clean := end.Code == exitOK && len(flags.found.warnings) == 0 && hold
+			w.shown = &shownResult{verification.VersionOf(flags.found.Program), clean}
 		}
 	}
 	now.LastProof = w.lastProof
@@ -142,6 +160,28 @@ func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []
 	return t.Flush()
 }
 
+// canStand reports whether a result is independent of comments and of resource limits. The cause of a counterexample
+// quotes the source, and so can a figure or a report.
+func (w *watching) canStand(r *report, end *cli.Outcome) bool {
+	quotesSource := len(r.verdict.Findings) > 0 || w.flags.picture.Requested() || w.flags.page.dir != ""
+	return !quotesSource && end.Text == "" && w.command.Context().Err() == nil
+}
+
+// resultStands reports whether the files differ only in comments from those of the latest result.
+func (w *watching) resultStands(t *tool, s sources) bool {
+	if w.shown == nil {
+		return false
+	}
+	p, err := t.read(s, w.files)
+	if err != nil {
+		return false // the round reports it
+	}
+	if w.shown.clean {
+		return w.shown.version.SameProgram(verification.VersionOf(p))
+	}
+	return w.shown.version.SameLines(verification.VersionOf(p))
+}
+
 // standing returns the verdict for the comparison with the next one. That of a proof has no bounds, because
 // they only admit its witnesses.
 func (r *report) standing() *verify.Verdict {
@@ -152,19 +192,19 @@ func (r *report) standing() *verify.Verdict {
 	return &v
 }
 
-// checkExpectations checks the files' expect comments.
-func (t *tool) checkExpectations(s sources, files []string) error {
+// checkExpectations checks the files' expect comments, and reports whether all hold.
+func (t *tool) checkExpectations(s sources, files []string) (hold bool, _ error) {
 	list, err := molly.Sources{Include: s.include, Define: s.define, Open: s.open}.Tests(t.Context(), nil, files...)
 	if isError[*molly.NoTestsError](err) {
-		return nil
+		return true, nil
 	}
 	if err != nil {
-		return err
+		return false, err
 	}
 	t.Printf("\n")
-	_, err = molly.Test(t.Context(), list, runtime.GOMAXPROCS(0), func(x expect.Tested) {
+	tested, err := molly.Test(t.Context(), list, runtime.GOMAXPROCS(0), func(x expect.Tested) {
 		t.Show(x.Errors)
 		_ = text.Tested(&t.Out, t.style, x, s.include, false)
 	})
-	return err
+	return !slices.ContainsFunc(tested, func(x expect.Tested) bool { return !x.OK() }), err
 }

@@ -108,6 +108,26 @@ func TestWatchPrintsAPreliminaryResult(t *testing.T) {
 	})
 }
 
+// A pass stands after a new comment, and the included files stay watched.
+func TestWatchSkipsAChangeOfComments(t *testing.T) {
+	t.Chdir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		quick := strings.ReplaceAll(boundedTemplate("a"), "// expect:", "// //") + "include \"part.ded\";\n"
+		put(t, "part.ded", "// nothing yet\n")
+		put(t, "a.ded", quick)
+		w, stop := watchInProcess(t, "a.ded", "--look-further=no")
+		defer stop()
+		w.sees(t, "certified: ", "Watching a.ded, part.ded.")
+		put(t, "a.ded", quick+"// a comment\n")
+		w.sees(t, "--- changed: a.ded\nonly comments have changed", "unchanged: certified under ⟨6,4,0⟩\n")
+		put(t, "part.ded", "never(C, C, X) :- result(C, X);\n")
+		w.sees(t, "--- changed: part.ded", "counterexample: ")
+		if n := strings.Count(w.text(), "certified: "); n != 1 {
+			t.Errorf("the pass is printed %d times:\n%s", n, w.text())
+		}
+	})
+}
+
 // watch follows each path that the loader has tried, even if the spec does not load.
 func TestWatchFollowsTheLoader(t *testing.T) {
 	t.Chdir(t.TempDir())
