@@ -15,13 +15,13 @@ type ownParts struct {
 	used       map[facts.Part]bool     // by the conflict or its derivation
 }
 
-// findOwnParts finds none that are disputed in a run that waits, because any instance can be in its way.
+// findOwnParts finds none that are disputed in a run that waits or has FIFO links, because any instance can be in the way.
 func (b *builder) findOwnParts() *ownParts {
 	if b.parts == nil {
 		b.parts = b.Partitions()
 	}
 	own := &ownParts{partitions: b.parts, disputed: map[facts.PartKind]bool{}, used: map[facts.Part]bool{}}
-	if b.progress() {
+	if b.progress() || b.Run.Spec.FIFO {
 		return own
 	}
 	for _, c := range b.story.Conflict {

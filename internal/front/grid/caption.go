@@ -163,7 +163,8 @@ func (t *Table) uncoveredFaults() []summary.Condition {
 			continue
 		}
 		for _, kind := range c.Summary.NotCovered {
-			if kind = cmp.Or(beyond[kind], kind); !slices.Contains(kinds, kind) {
+			kind = cmp.Or(beyond[kind], kind)
+			if !slices.Contains(kinds, kind) {
 				kinds = append(kinds, kind)
 			}
 		}

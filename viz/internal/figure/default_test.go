@@ -10,6 +10,7 @@ import (
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/runs"
+	"molly/internal/explain/outline"
 	"molly/internal/explain/story"
 	"molly/internal/explain/waits"
 	"molly/internal/explain/wording"
@@ -63,8 +64,9 @@ never("gap", F) :- accepted(F, _, 1), now(F, 4), F == "g";`
 func TestValuesHaveNamesUnlessNoRuleNeedsThem(t *testing.T) {
 	_, text := outlineText(t, runOf(t, offers, "", 5))
 	checkText(t, text, "accepted(term 7, index 1)|offer|!offer(") // the box has the values that a rule needs
-	chart := visibleText(figure.Chart(tell(t, runOf(t, offers, "", 5)), column))
-	checkText(t, chart, "offer(term 7, index 1)|!offer(term 7, index 1, load")
+	page := &wording.Page{Width: 118}
+	outline.Of(tell(t, runOf(t, offers, "", 5))).Write(page)
+	checkText(t, strings.ReplaceAll(page.String(), "\u00a0", " "), "offer(term 7, index 1)|!offer(term 7, index 1, load")
 
 	// Without their loads, these two offers would look the same.
 	s := tell(t, runOf(t, offers, "Second=1", 5))
