@@ -94,13 +94,13 @@ func (s *Source) findGuard(ctx context.Context, selector string) (Mutation, erro
 		return matches[0], nil
 	}
 	problem, listed := fmt.Sprintf("line %d has no such guard", line), onLine
-	switch elsewhere := where(guards, hasText); {
+	switch {
 	case len(matches) > 1:
 		problem, listed = fmt.Sprintf("the text fits several guards on line %d", line), matches
 	case text == "":
 		problem = "the text of the guard is missing"
-	case len(elsewhere) > 0:
-		listed = elsewhere
+	default: // the guard may have moved
+		listed = slices.Concat(onLine, where(guards, hasText))
 	}
 	return Mutation{}, errors.New(problem + s.listGuards(ctx, listed))
 }
