@@ -24,7 +24,8 @@ func VersionOf(p *molly.Program) *Version {
 	for _, s := range p.Sources() {
 		v.lines, v.numbers = append(v.lines, s.Name), append(v.numbers, 0)
 		for i, line := range strings.Split(withoutProse(s), "\n") {
-			if line = strings.TrimRight(line, " \t\r"); line != "" {
+			line = strings.TrimRight(line, " \t\r")
+			if line != "" {
 				v.lines, v.numbers = append(v.lines, line), append(v.numbers, i+1)
 			}
 		}
