@@ -115,7 +115,8 @@ var (
 // conditions returns the phrases that the whole page of a pass must have.
 func (q qualifiers) conditions() (list []condition) {
 	for _, sentence := range q.Assumed {
-		sentence, _, _ = strings.Cut(sentence, " For nodes of any speed") // a table for a paper omits that advice
+		// A table for a paper omits this advice.
+		sentence, _, _ = strings.Cut(sentence, " For nodes of any speed")
 		if fairness.MatchString(sentence) { // the text does not call the end of the faults EFF
 			sentence = fairness.String()
 		}
