@@ -2,7 +2,6 @@ package check
 
 import (
 	"fmt"
-	"math/big"
 	"slices"
 
 	"molly/history"
@@ -118,40 +117,25 @@ func (g *graph) cycle(model Isolation) (found []edge) {
 
 // shortestCycle searches breadth first from a state that is on a cycle.
 func (g *graph) shortestCycle(start int, model Isolation) []edge {
-	paths := map[int][]edge{}
-	for queue := []int{start}; ; queue = queue[1:] {
+	type arrival struct {
+		edge
+		previous int // the state that the edge leaves
+	}
+	arrivals := map[int]*arrival{} // by state
+	for queue := []int{start}; arrivals[start] == nil; queue = queue[1:] {
 		for _, e := range g.out[queue[0]/2] {
-			if next, ok := follow(queue[0], e, model); ok && paths[next] == nil {
-				paths[next] = append(slices.Clip(paths[queue[0]]), e)
-				if next == start {
-					return paths[next]
-				}
+			if next, ok := follow(queue[0], e, model); ok && arrivals[next] == nil {
+				arrivals[next] = &arrival{e, queue[0]}
 				queue = append(queue, next)
 			}
 		}
 	}
-}
-
-// reachability returns the transitive closure of follow, which must have no cycle.
-func (g *graph) reachability(model Isolation) func(from, to int) bool {
-	sets := make([]*big.Int, 2*len(g.ops))
-	var reach func(state int) *big.Int
-	reach = func(state int) *big.Int {
-		if sets[state] == nil {
-			set := new(big.Int)
-			for _, e := range g.out[state/2] {
-				if next, ok := follow(state, e, model); ok {
-					set.Or(set, reach(next)).SetBit(set, next, 1)
-				}
-			}
-			sets[state] = set
-		}
-		return sets[state]
+	var cycle []edge
+	for state := start; cycle == nil || state != start; state = arrivals[state].previous {
+		cycle = append(cycle, arrivals[state].edge)
 	}
-	for state := range sets {
-		reach(state)
-	}
-	return func(from, to int) bool { return sets[from].Bit(to) == 1 }
+	slices.Reverse(cycle)
+	return cycle
 }
 
 func (g *graph) explain(cycle []edge, m model) *Anomaly {

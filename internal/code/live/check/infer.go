@@ -14,9 +14,8 @@ func (c *txnChecker) infer(model Isolation) bool {
 // inferVersions adds the edges that a serial order forces: no write lies between a read and the
 // write that it observed. It reports whether it added any. The graph must be acyclic.
 func (c *txnChecker) inferVersions() (added bool) {
-	reaches := c.reachability(StrictSerializable)
-	before := func(a, b int) bool { return reaches(2*a, 2*b) }
-	for _, k := range c.keys {
+	for k, reaches := range c.reachability(StrictSerializable) {
+		before := func(a, b int) bool { return reaches(2*a, 2*b) }
 		writers := c.writers(k)
 		for _, r := range k.reads {
 			if len(r.values) == 0 {
@@ -42,10 +41,9 @@ func (c *txnChecker) inferVersions() (added bool) {
 // inferCommits orders the writers of each key, which cannot overlap under snapshot isolation. In
 // follow, state 2t acts as the snapshot of transaction t and state 2t+1 as its commit.
 func (c *txnChecker) inferCommits() (added bool) {
-	reaches := c.reachability(SnapshotIsolation)
-	sees := func(t, writer int) bool { return reaches(2*writer+1, 2*t) }
-	misses := func(t, writer int) bool { return reaches(2*t, 2*writer) || reaches(2*t, 2*writer+1) }
-	for _, k := range c.keys {
+	for k, reaches := range c.reachability(SnapshotIsolation) {
+		sees := func(t, writer int) bool { return reaches(2*writer+1, 2*t) }
+		misses := func(t, writer int) bool { return reaches(2*t, 2*writer) || reaches(2*t, 2*writer+1) }
 		readers := map[int][]int{} // by the writer of the version
 		for _, r := range k.reads {
 			if n := len(r.values); n > 0 {

@@ -59,6 +59,7 @@ type keyHistory struct {
 	writer  map[int]int   // by value
 	written map[int][]int // by transaction
 	reads   []txnRead
+	pairs   int // the size of the closure that reachability last yielded with the key
 }
 
 // A txnRead is what a transaction saw of the writes of others.
