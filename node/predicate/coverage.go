@@ -35,7 +35,7 @@ func (u *pathUse) miss(parent any, depth int) {
 	if depth > u.depth || u.fields == nil {
 		u.depth, u.fields = depth, map[string]bool{}
 	}
-	object, _ := parent.(map[string]any)
+	object, _ := open(parent).(map[string]any)
 	for name := range object {
 		u.fields[name] = true
 	}

@@ -3,6 +3,7 @@ package predicate
 import (
 	"bytes"
 	"encoding/json"
+	"maps"
 	"slices"
 
 	"molly/node"
@@ -15,7 +16,7 @@ func (p *Predicate) Eval(w *node.World) bool { return p.NewCache().Eval(w, -1) }
 // which paths resolved and which comparisons held; see Cover.
 type Cache struct {
 	p      *Predicate
-	states []any // decoded JSON
+	states []any // from decodeLevel
 	known  []bool
 	terms  []termUse         // by term index
 	fields []map[string]bool // by node; see noteFields
@@ -25,6 +26,22 @@ type Cache struct {
 func (p *Predicate) NewCache() *Cache {
 	n := len(p.nodes)
 	return &Cache{p, make([]any, n), make([]bool, n), make([]termUse, len(p.terms)), make([]map[string]bool, n)}
+}
+
+// clone returns a cache with the same record, and without states.
+func (c *Cache) clone() *Cache {
+	clone := c.p.NewCache()
+	for i, use := range c.terms {
+		use.closest = maps.Clone(use.closest)
+		for side, path := range use.paths {
+			use.paths[side].fields = maps.Clone(path.fields)
+		}
+		clone.terms[i] = use
+	}
+	for i, fields := range c.fields {
+		clone.fields[i] = maps.Clone(fields)
+	}
+	return clone
 }
 
 // Eval reports whether the predicate holds now. moved is the only node that has taken steps since
@@ -71,12 +88,12 @@ func (c *Cache) term(w *node.World, n *notNode) (holds bool) {
 func (c *Cache) state(w *node.World, i int) any {
 	if memo := w.Memo(i); memo != nil {
 		if *memo == nil {
-			*memo = decode(w.VisibleState(i))
+			*memo = decodeLevel(w.VisibleState(i))
 		}
 		return *memo
 	}
 	if !c.known[i] {
-		c.states[i], c.known[i] = decode(w.VisibleState(i)), true
+		c.states[i], c.known[i] = decodeLevel(w.VisibleState(i)), true
 	}
 	return c.states[i]
 }
@@ -188,7 +205,7 @@ func (c *Cache) some(w *node.World, t *tupleNode, use *termUse) (holds bool) {
 	}
 	for i := range c.p.nodes {
 		for _, row := range c.rows(w, i, t.Relation) {
-			if cells, ok := row.([]any); ok && len(cells) == len(t.Args) {
+			if cells, ok := open(row).([]any); ok && len(cells) == len(t.Args) {
 				use.paths[0].resolved = true
 				holds = use.fits(cells, t.Args) || holds
 			}
@@ -200,7 +217,7 @@ func (c *Cache) some(w *node.World, t *tupleNode, use *termUse) (holds bool) {
 // rows returns the tuples of a relation in the last step of a node.
 func (c *Cache) rows(w *node.World, i int, relation string) []any {
 	state, _ := c.state(w, i).(map[string]any)
-	relations, _ := state["holds"].(map[string]any)
-	rows, _ := relations[relation].([]any)
+	relations, _ := open(state["holds"]).(map[string]any)
+	rows, _ := open(relations[relation]).([]any)
 	return rows
 }

@@ -95,7 +95,7 @@ func (c *Cache) describePath(w *node.World, path *pathNode, literal *valueNode, 
 func (c *Cache) describeTuple(w *node.World, t *tupleNode) []string {
 	for i, name := range c.p.nodes {
 		for _, row := range c.rows(w, i, t.Relation) {
-			cells, _ := row.([]any)
+			cells, _ := open(row).([]any)
 			if len(cells) != len(t.Args) || !new(termUse).fits(cells, t.Args) {
 				continue
 			}
@@ -111,6 +111,9 @@ func (c *Cache) describeTuple(w *node.World, t *tupleNode) []string {
 
 func shortJSON(value any) string {
 	const limit = 60
+	if c, ok := value.(*composite); ok {
+		value = decode(c.text) // sorts the fields
+	}
 	encoded, _ := json.Marshal(value) // it has been decoded from JSON
 	text := excerpt.JSON(encoded)
 	if runes := []rune(text); len(runes) > limit {

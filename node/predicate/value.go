@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/big"
-	"reflect"
 	"strconv"
 )
 
@@ -23,7 +22,7 @@ func follow(v any, path []*stepNode) (any, int) {
 
 func (s *stepNode) apply(v any) (any, bool) {
 	length := 0 // of null, which is how Go encodes an empty slice or map
-	switch v := v.(type) {
+	switch v := open(v).(type) {
 	case map[string]any:
 		if next, ok := v[s.key()]; ok {
 			return next, true
@@ -63,16 +62,17 @@ func (n *valueNode) value() any {
 }
 
 func typeName(v any) string {
-	switch v.(type) {
+	switch v := v.(type) {
 	case json.Number:
 		return "a number"
 	case string:
 		return "a string"
 	case bool:
 		return "a boolean"
-	case []any:
-		return "a list"
-	case map[string]any:
+	case *composite:
+		if v.text.Kind() == '[' {
+			return "a list"
+		}
 		return "an object"
 	}
 	return "null"
@@ -91,7 +91,7 @@ func compareValues(left any, op string, right any) (holds, defined bool) {
 		order = cmp.Compare(left, right.(string))
 	default:
 		defined = op == "==" || op == "!="
-		return defined && reflect.DeepEqual(left, right) == (op == "=="), defined
+		return defined && equal(left, right) == (op == "=="), defined
 	}
 	switch op {
 	case "==":

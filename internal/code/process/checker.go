@@ -1,6 +1,7 @@
 package process
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -108,4 +109,17 @@ func (o *checker) Visibility(*node.Event, []node.Action) node.Visibility {
 		return node.Invisible
 	}
 	return node.Ordered
+}
+
+// decodeStrictly is like json.Unmarshal, but rejects unknown keys.
+func decodeStrictly(line []byte, into any) error {
+	decoder := json.NewDecoder(bytes.NewReader(line))
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(into); err != nil {
+		return err
+	}
+	if len(bytes.TrimSpace(line[decoder.InputOffset():])) > 0 {
+		return errors.New("unexpected text after the object")
+	}
+	return nil
 }

@@ -3,6 +3,7 @@ package process
 import (
 	"bytes"
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"slices"
@@ -79,18 +80,10 @@ func (l *label) UnmarshalJSON(text []byte) error {
 	return json.Unmarshal(text, (*string)(l))
 }
 
-// decodeStrictly is like json.Unmarshal, but rejects unknown keys.
-func decodeStrictly(line []byte, into any) error {
-	decoder := json.NewDecoder(bytes.NewReader(line))
-	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(into); err != nil {
-		return err
-	}
-	if len(bytes.TrimSpace(line[decoder.InputOffset():])) > 0 {
-		return errors.New("unexpected text after the object")
-	}
-	return nil
-}
+// knownKeys rejects unknown keys. Unlike decodeStrictly, it reads a response in one pass, which matters
+// because each response has the node's whole state.
+var knownKeys = jsonv2.JoinOptions(json.DefaultOptionsV1(),
+	json.ReportErrorsWithLegacySemantics(false), jsonv2.RejectUnknownMembers(true))
 
 // effect decodes a response, and returns the node's state too.
 func effect(line []byte, nodes []string) (e node.Effect, state json.RawMessage, err error) {
@@ -98,7 +91,7 @@ func effect(line []byte, nodes []string) (e node.Effect, state json.RawMessage, 
 	if !utf8.Valid(line) {
 		return e, nil, fmt.Errorf("response %s is not UTF-8", excerpt(line))
 	}
-	if decodeStrictly(line, &r) != nil {
+	if jsonv2.Unmarshal(line, &r, knownKeys) != nil {
 		if err := json.Unmarshal(line, &r); err != nil {
 			hint := " (write logs to stderr)"
 			if bytes.HasPrefix(line, []byte(`{"`)) {
@@ -148,7 +141,7 @@ func effect(line []byte, nodes []string) (e node.Effect, state json.RawMessage, 
 		e.Set = append(e.Set, timer)
 	}
 	e.Clear, e.Notes = r.Cleared, r.Notes
-	return e, compact(r.State), nil
+	return e, r.State, nil // its readers ignore white space, and it can be large
 }
 
 // milliseconds converts a duration. A negative one has already elapsed.
