@@ -18,6 +18,7 @@ type World struct {
 	// Digests enables recording a hash of the node's state after each step.
 	Digests bool
 
+	// A field that an action changes must also be in begin and copyFrom.
 	nodes   []Node
 	status  []Status
 	broken  []error

@@ -83,6 +83,8 @@ func (m *monitor) violation(w *node.World, property, outcome string) *node.Viola
 
 type never struct{ monitor }
 
+func (o *never) Clone() node.Oracle { return &never{monitor{Cache: o.clone()}} }
+
 func (o *never) Check(w *node.World, e *node.Event) *node.Violation {
 	o.invalidate(e)
 	if o.holds(w) {
@@ -109,6 +111,8 @@ type eventually struct {
 	monitor
 	evaluated bool
 }
+
+func (o *eventually) Clone() node.Oracle { return &eventually{monitor{Cache: o.clone()}, o.evaluated} }
 
 func (o *eventually) Check(_ *node.World, e *node.Event) *node.Violation {
 	o.invalidate(e)
@@ -137,6 +141,8 @@ type sometimes struct {
 	monitor
 	reached bool
 }
+
+func (o *sometimes) Clone() node.Oracle { return &sometimes{monitor{Cache: o.clone()}, o.reached} }
 
 func (o *sometimes) Check(w *node.World, e *node.Event) *node.Violation {
 	o.invalidate(e)

@@ -29,8 +29,12 @@ type State struct {
 	// Next is the child that was visited last, or nil.
 	Next *State
 
-	result result
+	result     result
+	checkpoint *node.Checkpoint // of the world in this state, or nil
 }
+
+// checkpointInterval is the number of steps between checkpoints, and so the most that going back repeats.
+const checkpointInterval = 32
 
 // Session is an execution with its history. It is not safe for concurrent use.
 type Session struct {
@@ -105,6 +109,9 @@ func (x *Session) advance(e *node.Event, expected *State) {
 		differs = next.Differs
 		parent.Children = append(parent.Children, next)
 		x.States = append(x.States, next)
+		if next.Depth%checkpointInterval == 0 && next.Depth == len(x.World.Events()) {
+			next.checkpoint = x.World.Checkpoint()
+		}
 		if x.Seen != nil {
 			x.Seen(next, e)
 		}
@@ -143,17 +150,28 @@ func (s *State) Path() []*State {
 	return list
 }
 
-// Travel moves to a visited state, resetting the nodes unless it is a descendant of the current
-// one. If a step has another result than before, the rest of the path continues on a new branch; see
-// [Session.Differs]. Travel fails if an action is no longer enabled, and then stays in the last state
-// reached.
+// Travel moves to a visited state. It repeats the steps from the nearest ancestor that is current or
+// has a checkpoint, or else resets the nodes. If a step has another result than before, the rest of the
+// path continues on a new branch; see [Session.Differs]. Travel fails if an action is no longer enabled,
+// and then stays in the last state reached.
 func (x *Session) Travel(to *State) error {
 	x.unreached = nil
-	path := to.Path()
-	if from := x.Current; from.Depth <= to.Depth && (from.Parent == nil || path[from.Depth-1] == from) {
-		return x.follow(path[from.Depth:])
+	from := to
+	for from != x.Current && from.checkpoint == nil {
+		if from.Parent == nil {
+			return x.replay(to)
+		}
+		from = from.Parent
 	}
-	return x.replay(to)
+	path := to.Path()
+	if from != x.Current {
+		x.World.Restore(from.checkpoint)
+		x.Current = from
+		for _, s := range path[:from.Depth] {
+			s.Parent.Next = s
+		}
+	}
+	return x.follow(path[from.Depth:])
 }
 
 // replay resets the nodes and follows the path to a state.

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"molly/node"
@@ -34,5 +35,16 @@ func (o *oracle) Memory() any {
 func (o *oracle) Fork() node.Forkable {
 	fork := *o
 	fork.faults = slices.Clone(o.faults)
+	fork.downSince = maps.Clone(o.downSince)
 	return &fork
+}
+
+// Clone implements node.Cloner.
+func (o *oracle) Clone() node.Oracle { return o.Fork() }
+
+// Clone implements node.Cloner. A step replaces a node's lists or appends to them, so the copy can share them.
+func (n *Node) Clone() node.Node {
+	clone := *n
+	clone.inbox, clone.past = slices.Clip(n.inbox), slices.Clip(n.past)
+	return &clone
 }

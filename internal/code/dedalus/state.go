@@ -1,9 +1,12 @@
 package dedalus
 
 import (
+	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"molly/dedalus/datalog"
 	"molly/eval"
@@ -50,12 +53,22 @@ func (n *Node) group(facts []datalog.Fact, time int) relations {
 	return r
 }
 
+// written is a faster json.Marshal, because the debugger and conditions encode all tuples after each step.
 func written(args []datalog.Value) json.RawMessage {
-	text, err := json.Marshal(args)
-	if err != nil {
-		panic(err) // strings and integers always encode
+	text := append(make([]byte, 0, 64), '[')
+	for i, v := range args {
+		if i > 0 {
+			text = append(text, ',')
+		}
+		if v.Type() == datalog.Integer {
+			text = strconv.AppendInt(text, v.Number(), 10)
+		} else {
+			text, _ = jsontext.AppendQuote(text, v.Text()) // it replaces invalid UTF-8
+		}
 	}
-	return text
+	var escaped bytes.Buffer
+	json.HTMLEscape(&escaped, append(text, ']'))
+	return escaped.Bytes()
 }
 
 // SetState replaces the state for the next step and the inbox. The last step's facts cannot change.
