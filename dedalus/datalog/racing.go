@@ -25,8 +25,8 @@ type updates struct {
 // WithRacingUpdates returns a program whose only invariant is violated if two messages that are not
 // in one queue update the same key of a relation in one round, and both read its value. The two premises of
 // such a violation have the key, followed by a message of the relation that they serve. The program is
-// nil if no rule updates the relation in that way.
-func (p *Program) WithRacingUpdates(keyed RelID) *Program {
+// nil if no rules have that kind of race.
+func (p *Program) WithRacingUpdates(keyed RelID, kind Race) *Program {
 	if p.Relations[keyed].Key == nil || p.Relations[keyed].Ghost {
 		return nil
 	}
@@ -42,7 +42,7 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 	recorded := len(x.w.Rules)
 	for i, first := range x.updates {
 		for _, second := range x.updates[i:] {
-			if !first.effect.commutesWith(second.effect) && !p.sameQueue(first.message, second.message) {
+			if first.effect.raceWith(second.effect) == kind && !p.sameQueue(first.message, second.message) {
 				x.detect(first, second)
 			}
 		}

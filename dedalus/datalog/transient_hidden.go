@@ -34,16 +34,7 @@ func (p *Program) WithLongWaits(t Transient, from, until int) *Program {
 		w.Lasting = append(w.Lasting, Fact{Relation: id, Args: []Value{nowhere.Value}, Time: time, Pos: t.Pos})
 		return holds(id, nowhere)
 	}
-	tuple := w.tuple(t.Relation)
-	var columns []Term
-	var types []Type
-	for _, column := range p.steadyColumns(t.Relation) {
-		columns = append(columns, tuple[column])
-		types = append(types, p.Relations[t.Relation].Types[column])
-	}
-	wait := w.observer(t.Relation, SeenHelper, types...)
-	w.add(Deductive, holds(wait, columns...), holds(t.Relation, tuple...))
-
+	wait := w.waits(p, t.Relation)
 	x := w.tuple(wait)
 	violation := holds(w.Never, x[0])
 	w.add(Deductive, violation, append(w.unexempt(w.heldSince(wait, since(from))), since(until))...)
@@ -51,6 +42,28 @@ func (p *Program) WithLongWaits(t Transient, from, until int) *Program {
 		w.add(Deductive, violation, w.unexempt(w.olderThan(wait, t.Within))...)
 	}
 	return w.finish()
+}
+
+// WithTransientWaits returns a program whose only invariant is that the waits of a relation are transient.
+func (p *Program) WithTransientWaits(t Transient) *Program {
+	w := p.WithoutTransients().withSameInputs()
+	w.Pre, w.Post, w.Never = NoRelation, NoRelation, NoRelation
+	t.Relation = w.waits(p, t.Relation)
+	return w.finish().WithTransients([]Transient{t})
+}
+
+// waits adds a view of one of p's relations without its changing columns.
+func (w *rewriter) waits(p *Program, id RelID) RelID {
+	tuple := w.tuple(id)
+	var columns []Term
+	var types []Type
+	for _, column := range p.steadyColumns(id) {
+		columns = append(columns, tuple[column])
+		types = append(types, p.Relations[id].Types[column])
+	}
+	wait := w.observer(id, SeenHelper, types...)
+	w.add(Deductive, holds(wait, columns...), holds(id, tuple...))
+	return wait
 }
 
 // steadyColumns lists the columns of a relation that identify a wait, unlike an attempt number.

@@ -9,6 +9,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 const codeHiddenWait = "hidden-wait"
@@ -32,6 +33,9 @@ func (c *checker) hiddenWaits() error {
 			continue
 		}
 		ends, limit := c.waitsEnd(c.Program.Transients[i])
+		if limit != nil && c.Proof != nil {
+			ends = c.waitsProvablyEnd(c.Program.Transients[i])
+		}
 		switch {
 		case ends:
 			c.tolerated = append(c.tolerated, verify.Warning{Code: codeHiddenWait, Pos: t.Pos})
@@ -65,6 +69,16 @@ func (c *checker) waitsEnd(t datalog.Transient) (bool, error) {
 		}
 	}
 	return false, nil
+}
+
+// waitsProvablyEnd is [checker.waitsEnd] for a spec that is easier to prove than to search within long bounds.
+func (c *checker) waitsProvablyEnd(t datalog.Transient) bool {
+	ctx, cancel := meter.WithLimit(c.ctx, max(longWaitWork, 2*c.Work))
+	defer cancel()
+	eventually := *c.Proof
+	eventually.Recovery = prove.UnknownRecovery // a sequence takes longer than each of its tuples
+	endless, err := eventually.Probe(ctx, c.Program.WithTransientWaits(t))
+	return endless == nil && err == nil
 }
 
 // renewalHint offers no clauses to paste, because only the author can tell a retry from new work.

@@ -13,17 +13,24 @@ import (
 // racingUpdates warns about each keyed relation that two messages can update in one round, although both read the
 // same old value.
 func (c *checker) racingUpdates() error {
+	kinds := []datalog.Race{datalog.RacingValues}
+	if c.lint {
+		kinds = append(kinds, datalog.RacingDecisions)
+	}
 	for id := range datalog.RelID(len(c.probed.Relations)) {
-		probe := c.probed.WithRacingUpdates(id)
-		if probe == nil || c.settled("racing-updates", c.writersOf(id)...) {
-			continue
-		}
-		found, err := c.find(probe)
-		if err != nil {
-			return err
-		}
-		if found != nil {
-			c.add(racingWarning(found, id))
+		for _, kind := range kinds {
+			probe := c.probed.WithRacingUpdates(id, kind)
+			if probe == nil || c.settled("racing-updates", c.writersOf(id)...) {
+				continue
+			}
+			found, err := c.find(probe)
+			if err != nil {
+				return err
+			}
+			if found != nil {
+				c.addUnless(kind == datalog.RacingDecisions, racingWarning(found, id))
+				break
+			}
 		}
 	}
 	return nil

@@ -182,3 +182,33 @@ func TestADeadRuleIsADoubtOnlyWithoutAnInnocentReason(t *testing.T) {
 		}
 	}
 }
+
+// Both requests raise the term, which has the same value in every order.
+func TestARaceForAVoteIsNoDoubt(t *testing.T) {
+	p := parse(t, `// molly: eot=3 eff=0 nodes=a,b,s
+		persistent term(S, max<T>) default 0;
+		go("a", 1)@1; go("b", 2)@1; ask("s", C, T)@async :- go(C, T);
+		term(S, T)@next, vote(C, T)@async :- ask(S, C, T), term(S, U), T > U;
+		never(C) :- vote(C, T), T > 2;`)
+	s, err := p.Setting(dedalus.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := Search(t.Context(), boundedRuns(p, verify.Options{Spec: s.Spec, Nodes: s.Nodes}), meter.Second); r.Warnings != nil || r.Err != nil {
+		t.Errorf("a pass has %+v", r)
+	}
+	found, _, err := Lint(t.Context(), p, s, nil)
+	if err != nil || len(found) != 1 || found[0].Code != "racing-updates" || !found[0].Harmless {
+		t.Errorf("lint reports %+v, %v; want a harmless race", found, err)
+	}
+}
+
+func TestAProofTellsASequenceFromAnEndlessRetry(t *testing.T) {
+	for next, want := range map[string]bool{"I + 1)@next :- w(C, I), I < 5": true, "1 - I)@next :- w(C, I)": false} {
+		p := parse(t, `w("c", 0)@1; w(C, `+next+`; transient w;`)
+		c := newChecker(t.Context(), provedRuns(p, verify.Options{Nodes: []string{"c"}}))
+		if got := c.waitsProvablyEnd(p.Datalog().Transients[0]); got != want {
+			t.Errorf("w(C, %s: the wait ends: %t", next, got)
+		}
+	}
+}

@@ -92,7 +92,7 @@ func (x *interleaving) watchKeys() {
 func (x *interleaving) watchRaces() {
 	p, o := x.Source, x.system.Options
 	for id := range datalog.RelID(len(x.Source.Relations)) {
-		if probing := p.WithRacingUpdates(id); probing != nil {
+		if probing := p.WithRacingUpdates(id, datalog.RacingValues); probing != nil {
 			o.Probes = append(o.Probes, probing.Never)
 			probing.Never, probing.Pre, probing.Post = p.Never, p.Pre, p.Post
 			p = probing

@@ -119,8 +119,12 @@ func Observers(u *unit.Unit) {
 				u.Warn(a.Span, "remote-read", "protocol rules cannot observe "+a.Name,
 					a.Name+" is only for invariants and their helper relations")
 			default:
+				hint := "send the data in a message (@async)"
+				if c.Name == a.Name && c.Timing == datalog.Inductive {
+					hint += "; if only invariants read it, declare it ghost"
+				}
 				u.Warn(a.Span, "remote-read", fmt.Sprintf("the protocol reads %s, which is global state", a.Name),
-					"send the data in a message (@async)", u.Note(o.at, o.text))
+					hint, u.Note(o.at, o.text))
 			}
 		})
 	}
