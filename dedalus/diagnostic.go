@@ -136,12 +136,6 @@ func diagnosticOf(f report.Finding) Diagnostic {
 	for _, n := range f.Notes {
 		d.Notes = append(d.Notes, Note(n))
 	}
-	for _, found := range f.Fixes {
-		fix := Fix{Title: found.Title}
-		for _, e := range found.Edits {
-			fix.Edits = append(fix.Edits, Edit(e))
-		}
-		d.Fixes = append(d.Fixes, fix)
-	}
+	d.Fixes = fixesOf(f.Fixes)
 	return d
 }

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"molly/dedalus/internal/warn"
+
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/report"
 )
@@ -18,9 +20,10 @@ func (p *Program) Findings() Diagnostics {
 // AllFindings is like Findings, but keeps ignored warnings and does not report unused ignore
 // comments.
 func (p *Program) AllFindings() Diagnostics {
-	found := slices.Concat(p.warnings, p.ownHorizon(), p.latched(), p.trivialInvariants())
+	c := p.checked()
+	found := slices.Concat(p.warnings, p.ownHorizon(), diagnosticsOf(c.Latched()), p.trivialInvariants())
 	if p.settings.EOT == nil {
-		found = append(found, p.disjointPremises()...)
+		found = append(found, diagnosticsOf(c.DisjointPremises())...)
 	}
 	return found
 }
@@ -31,13 +34,13 @@ func (p *Program) Judges(code string) bool {
 	switch kind, _ := CodeNamed(code); {
 	case kind.FoundBy != ByText:
 		return false
-	case code == "horizon", code == codeInadmissible: // a flag or an expectation can set bounds that need the comment
+	case code == "horizon", code == report.CodeInadmissible: // a flag or an expectation can set bounds that need the comment
 		return false
 	case code == report.CodeNoEffect:
 		return p.settings.EOT != nil
 	case code == report.CodeNoMatch, code == report.CodeMisspelled:
 		return p.settings.Nodes != nil
-	case code == codeNoSkew, code == codeIncludedFaults:
+	case code == report.CodeNoSkew, code == codeIncludedFaults:
 		return p.settings.Pos.IsValid()
 	case code == "forgotten", code == "lost-history":
 		return p.settings.Restarts != nil
@@ -67,4 +70,34 @@ func (p *Program) trivialInvariants() (list Diagnostics) {
 		list = append(list, p.warning(q.Reason.Pos, p.program.Relations[q.Relation].Name, "vacuous", q.String(), q.Reason.Hint()))
 	}
 	return list
+}
+
+// checked returns the input of the checks in package warn.
+func (p *Program) checked() *warn.Spec {
+	s := p.settings
+	c := &warn.Spec{
+		Loaded: p.loaded, Program: p.program, Unselected: p.unselected, ReplacedNodes: p.replacedNodes, OffNodes: p.offNodes,
+		Directive: warn.Directive{Pos: s.Pos, EFF: s.EFF, Crashes: s.Crashes, Restarts: s.Restarts, Pauses: s.Pauses, Skew: s.Skew},
+		Times:     p.times, Overwrites: p.overwrites, Warnings: findingsOf(p.warnings), Line: p.Line,
+		Unignored: func(list []report.Finding) []report.Finding { return findingsOf(p.Unignored(diagnosticsOf(list))) },
+	}
+	c.Directive.Nodes = s.Nodes
+	s.Apply(&c.Directive.Spec)
+	for _, k := range p.constants {
+		c.Constants = append(c.Constants, k.Value)
+	}
+	for _, r := range p.roles {
+		c.Roles = append(c.Roles, warn.Role{Name: r.Name, Nodes: r.Nodes})
+	}
+	return c
+}
+
+func (s Setting) checked() warn.Setting { return warn.Setting{Spec: s.Spec, Nodes: s.Nodes} }
+
+// findingsOf keeps the fields that one check reads from the warnings of another.
+func findingsOf(list Diagnostics) (found []report.Finding) {
+	for _, d := range list {
+		found = append(found, report.Finding{Pos: d.Pos, Code: d.Code, Message: d.Message})
+	}
+	return found
 }

@@ -2,52 +2,42 @@ package dedalus
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"molly/dedalus/datalog"
+	"molly/dedalus/internal/report"
 	"molly/failure"
 )
 
 // Horizon warns about absolute times after eot, and about relations that expire before such a run
 // needs them.
 func (p *Program) Horizon(eot int) Diagnostics {
-	return p.Unignored(p.horizon(failure.Spec{EOT: eot}))
-}
-
-func (p *Program) horizon(spec failure.Spec) Diagnostics {
-	var list Diagnostics
-	eot := spec.EOT
-	for _, t := range p.times {
-		if t.Time <= eot {
-			continue
-		}
-		list = append(list, Diagnostic{
-			Severity: Warning, Pos: t.Pos, Code: "horizon", Line: t.Line, Width: t.Width,
-			Message: fmt.Sprintf("the run ends at time %d, before %d, so %s", eot, t.Time, t.Consequence),
-		})
-	}
-	for _, o := range p.overwrites {
-		if o.Until >= eot {
-			list = append(list, diagnosticOf(o.Finding))
-		}
-	}
-	return append(list, p.dropped(spec)...)
+	return p.Unignored(diagnosticsOf(p.checked().Horizon(failure.Spec{EOT: eot})))
 }
 
 // WarningsUnder returns the warnings that depend on a setting and need no evaluation.
 func (p *Program) WarningsUnder(s Setting) Diagnostics {
-	return p.Unignored(slices.Concat(p.horizon(s.Spec), p.unbounded(s), p.inadmissible(s), p.postponed(s)))
+	c := p.checked()
+	return p.Unignored(slices.Concat(
+		diagnosticsOf(c.Horizon(s.Spec)), p.unbounded(s), p.inadmissible(s), diagnosticsOf(c.Postponed(s.checked()))))
+}
+
+// Inadmissible warns about each kind of fault that a setting requests but its other bounds exclude.
+func (p *Program) Inadmissible(s Setting) Diagnostics { return p.Unignored(p.inadmissible(s)) }
+
+func (p *Program) inadmissible(s Setting) Diagnostics {
+	return diagnosticsOf(p.checked().Inadmissible(s.checked()))
 }
 
 // UnboundedWarnings is like [Program.WarningsUnder], without the warnings about EOT and EFF.
 func (p *Program) UnboundedWarnings(s Setting) Diagnostics { return p.Unignored(p.unbounded(s)) }
 
 func (p *Program) unbounded(s Setting) Diagnostics {
-	mistakes := p.InOrder(slices.Concat(
-		p.oddNodes(s), p.misplaced(s.Nodes), p.misaddressed(s.Nodes),
-		p.unmatchedStrings(s.Nodes), p.unmatchedLocations(s.Nodes), p.unskewed(s.Spec), p.droppedFaults(s)))
-	return append(mistakes, p.forgotten(s)...)
+	c := p.checked()
+	found := slices.Concat(
+		c.Misplaced(s.Nodes), c.Misaddressed(s.Nodes), c.UnmatchedStrings(s.Nodes), c.UnmatchedLocations(s.Nodes), c.Unskewed(s.Spec))
+	mistakes := p.InOrder(slices.Concat(p.oddNodes(s), diagnosticsOf(found), p.droppedFaults(s)))
+	return append(mistakes, diagnosticsOf(c.Forgotten(s.checked()))...)
 }
 
 // OwnHorizon runs those checks of [Program.WarningsUnder] for which the program's directive has
@@ -81,12 +71,12 @@ func (p *Program) ownHorizon() Diagnostics {
 		}
 	}
 	if p.settings.EOT != nil {
-		list = append(list, p.horizon(own)...)
+		list = append(list, diagnosticsOf(p.checked().Horizon(own))...)
 	}
 	list = append(list, p.unbounded(setting)...)
 	list = append(list, p.unknownNames(setting)...)
 	if !p.settings.Pos.IsValid() { // without a directive, flags set the failure model
-		list = list.filter(func(d Diagnostic) bool { return d.Code != codeNoSkew && d.Code != codeIncludedFaults })
+		list = list.filter(func(d Diagnostic) bool { return d.Code != report.CodeNoSkew && d.Code != codeIncludedFaults })
 	}
 	return list
 }

@@ -264,6 +264,6 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	for i := range p.sources {
 		p.sources[i].confined = ld.confinedConstants(p.sources[i].Name)
 	}
-	p.markDeadRules()
+	p.checked().MarkDeadRules()
 	return p, withoutIgnored(ld.ignore, found)
 }

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/dedalus/internal/warn"
+
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 )
@@ -79,7 +81,7 @@ func namesIn(name string) []string {
 // list formats the list that was meant.
 func severalNodes(name string, list func([]string) string) string {
 	dashed := dashedRange.FindStringSubmatch(name)
-	if (otherRange.MatchString(name) && name != everyNode) || (dashed != nil && dashed[1] == dashed[2]) {
+	if (otherRange.MatchString(name) && name != warn.EveryNode) || (dashed != nil && dashed[1] == dashed[2]) {
 		return fmt.Sprintf("write a range as `%s`: in ascending order, with at most %d nodes",
 			list([]string{"c1..c5"}), maxRoleNodes)
 	}

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/dedalus/internal/warn"
+
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
@@ -170,7 +172,7 @@ func (ld *loading) checkRole(r *ast.Role, all []string) {
 			"rename the node; only a role's single node can have its name")
 	}
 	for i, n := range r.Nodes {
-		if n == "" || n == everyNode {
+		if n == "" || n == warn.EveryNode {
 			fail(fmt.Sprintf(" has the invalid node name %q", n), "list the nodes by name")
 		} else if slices.Contains(r.Nodes[:i], n) {
 			fail(fmt.Sprintf(" lists node %s twice", failure.QuoteNode(n)), "")

@@ -60,3 +60,9 @@ func WithArticle(t datalog.Type) string {
 	}
 	return "a " + t.String()
 }
+
+// Persistence returns the text of the rule that persists a relation.
+func Persistence(relation string, columns int) string {
+	args := Arguments(columns)
+	return fmt.Sprintf("%s(%s)@next :- %s(%s);", relation, args, relation, args)
+}

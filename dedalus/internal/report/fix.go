@@ -3,8 +3,11 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
+	"molly/dedalus/syntax"
 )
 
 // Fix attaches a fix to the last diagnostic.
@@ -21,4 +24,15 @@ func (r *Reporter) FixWith(text string, edits ...ast.Edit) {
 	if text != "" {
 		r.Fix("write `"+text+"`", edits...)
 	}
+}
+
+// InsertAbove returns a fix that inserts a clause on a new line above the clause whose name is at a position of a
+// line. It returns nil if that clause does not start the line.
+func InsertAbove(at datalog.Position, line, clause string) []Fix {
+	before := strings.TrimSpace(syntax.Prefix(line, at.Column-1))
+	if before != "" && before != "may" && before != "fault" {
+		return nil
+	}
+	at.Column = 1
+	return []Fix{{"write `" + clause + "`", []ast.Edit{{Pos: at, Text: clause + "\n"}}}}
 }

@@ -34,7 +34,7 @@ func (r *Reporter) Canceled() bool {
 
 // Finding is an error or a warning. Package dedalus exports it as a Diagnostic, which has the same fields.
 type Finding struct {
-	Level                     int // errorLevel or warningLevel
+	Level                     int // ErrorLevel or WarningLevel
 	Pos                       datalog.Position
 	Width                     int
 	Code, Message, Line, Hint string
@@ -45,8 +45,8 @@ type Finding struct {
 
 // The levels have the values of the exported severities.
 const (
-	errorLevel = iota
-	warningLevel
+	ErrorLevel = iota
+	WarningLevel
 )
 
 // Note is a related source position of a finding.
@@ -94,12 +94,12 @@ func (r *Reporter) report(level int, at ast.Span, code, message, hint string, no
 
 // Fail reports an error.
 func (r *Reporter) Fail(at ast.Span, code, message, hint string, notes ...Note) {
-	r.report(errorLevel, at, code, message, hint, notes)
+	r.report(ErrorLevel, at, code, message, hint, notes)
 }
 
 // Warn reports a warning.
 func (r *Reporter) Warn(at ast.Span, code, message, hint string, notes ...Note) {
-	r.report(warningLevel, at, code, message, hint, notes)
+	r.report(WarningLevel, at, code, message, hint, notes)
 }
 
 // MarkHarmless records that the last warning cannot hide a violation, although others with its code can.
@@ -107,7 +107,7 @@ func (r *Reporter) MarkHarmless() { r.List[len(r.List)-1].Harmless = true }
 
 // Failed reports whether there is an error.
 func (r *Reporter) Failed() bool {
-	return slices.ContainsFunc(r.List, func(f Finding) bool { return f.Level == errorLevel })
+	return slices.ContainsFunc(r.List, func(f Finding) bool { return f.Level == ErrorLevel })
 }
 
 // Sorted returns the findings in source order, without duplicates.

@@ -1,4 +1,3 @@
-// Package warn finds likely mistakes in a lowered program, without a failure model.
 package warn
 
 import (

@@ -1,4 +1,4 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/presence"
+	"molly/dedalus/internal/report"
 	"molly/failure"
 )
 
@@ -29,35 +30,35 @@ type expiredPremise struct {
 
 // dropped warns about relations that are not persisted but are needed later: by pre or post at EOT,
 // or by a rule that never fires because another premise holds too late.
-func (p *Program) dropped(spec failure.Spec) Diagnostics {
+func (p *Spec) dropped(spec failure.Spec) []report.Finding {
 	if spec.Untimely() {
 		return nil // a tuple that normally holds once may hold again
 	}
-	if p.program.Unlisted() {
+	if p.Program.Unlisted() {
 		return nil // a may rule could derive tuples at other times
 	}
-	inputs := slices.Clip(p.loaded.Inputs)
-	for _, in := range p.program.Inputs {
-		if int(in.Relation) < len(p.loaded.Relations) && p.loaded.Relations[in.Relation].Purpose == datalog.OccursHelper {
+	inputs := slices.Clip(p.Loaded.Inputs)
+	for _, in := range p.Program.Inputs {
+		if int(in.Relation) < len(p.Loaded.Relations) && p.Loaded.Relations[in.Relation].Purpose == datalog.OccursHelper {
 			inputs = append(inputs, in)
 		}
 	}
-	x, eot := lifetimesOf(p.loaded, inputs, spec), spec.EOT
+	x, eot := lifetimesOf(p.Loaded, inputs, spec), spec.EOT
 	var found []expiredPremise
-	for _, outcome := range []datalog.RelID{p.loaded.Pre, p.loaded.Post} {
+	for _, outcome := range []datalog.RelID{p.Loaded.Pre, p.Loaded.Post} {
 		if outcome == datalog.NoRelation || x.Holds(outcome, eot) {
 			continue
 		}
 		at, _ := x.program.TransientOrigin(outcome)
 		found = x.blameAtom(found, expiredPremise{atom: datalog.Atom{Relation: outcome, Pos: at}, time: eot}, map[datalog.RelID]bool{})
 	}
-	for i := range p.loaded.Rules {
+	for i := range p.Loaded.Rules {
 		// A count that can be 0 does not need its premises.
-		if r := &p.loaded.Rules[i]; !r.Generated() && p.loaded.Relations[r.Head.Relation].Purpose != datalog.NonzeroHelper {
+		if r := &p.Loaded.Rules[i]; !r.Generated() && p.Loaded.Relations[r.Head.Relation].Purpose != datalog.NonzeroHelper {
 			found = x.neverTogether(found, r)
 		}
 	}
-	var list Diagnostics
+	var list []report.Finding
 	reported := map[datalog.RelID]bool{}
 	for _, l := range found {
 		if !reported[l.atom.Relation] && !p.resent(l, reported) {
@@ -70,14 +71,14 @@ func (p *Program) dropped(spec failure.Spec) Diagnostics {
 
 // resent reports whether an expired premise reads a message that depends on an already reported
 // relation. Persisting that relation may resend the message, so one warning suffices.
-func (p *Program) resent(l expiredPremise, reported map[datalog.RelID]bool) bool {
+func (p *Spec) resent(l expiredPremise, reported map[datalog.RelID]bool) bool {
 	sends := func(r datalog.Rule) bool {
 		return r.Head.Relation == l.atom.Relation && r.Timing == datalog.Asynchronous
 	}
-	if l.with == nil || !slices.ContainsFunc(p.loaded.Rules, sends) {
+	if l.with == nil || !slices.ContainsFunc(p.Loaded.Rules, sends) {
 		return false
 	}
-	for id, source := range p.loaded.Cone([]datalog.RelID{l.atom.Relation}, nil) {
+	for id, source := range p.Loaded.Cone([]datalog.RelID{l.atom.Relation}, nil) {
 		if source && reported[datalog.RelID(id)] {
 			return true
 		}
@@ -172,8 +173,8 @@ func (x *lifetimes) mayRule(r datalog.RelID) (datalog.Position, bool) {
 }
 
 // droppedDiagnostic describes an expired relation and how to persist it.
-func (p *Program) droppedDiagnostic(x *lifetimes, l expiredPremise) Diagnostic {
-	relation := p.loaded.Relations[l.atom.Relation]
+func (p *Spec) droppedDiagnostic(x *lifetimes, l expiredPremise) report.Finding {
+	relation := p.Loaded.Relations[l.atom.Relation]
 	first, last := x.Times(l.atom.Relation)
 	held := fmt.Sprintf("at time %d only", first)
 	if last > first {
@@ -183,26 +184,20 @@ func (p *Program) droppedDiagnostic(x *lifetimes, l expiredPremise) Diagnostic {
 	if l.with == nil {
 		needed = ", the end of the run"
 	}
-	hint := "persist it: `" + Persistence(relation.Name, relation.Arity()) + "`"
+	hint := "persist it: `" + ast.Persistence(relation.Name, relation.Arity()) + "`"
 	origin, given := x.program.TransientOrigin(l.atom.Relation)
 	if !given {
 		origin, _ = x.mayRule(l.atom.Relation)
 	}
-	if first == last && slices.ContainsFunc(p.loaded.Facts, func(f datalog.Fact) bool { return f.Relation == l.atom.Relation }) {
+	if first == last && slices.ContainsFunc(p.Loaded.Facts, func(f datalog.Fact) bool { return f.Relation == l.atom.Relation }) {
 		hint += fmt.Sprintf("; or read its earlier value: `%s(…)@%d`", relation.Name, first)
 	}
 	d := p.warning(l.atom.Pos, relation.Name, "dropped",
 		fmt.Sprintf("%s is needed at time %d%s, but it holds %s: no rule persists it", relation.Name, l.time, needed, held), hint)
-	d.Notes = []Note{{origin, relation.Name + " comes from here", p.Line(origin)}}
-	d.Fixes = p.InsertAbove(origin, Persistence(relation.Name, relation.Arity()))
-	if l.with != nil && p.loaded.Relations[l.with.Relation].For == "" {
-		d.Notes = append(d.Notes, Note{l.with.Pos, fmt.Sprintf("%s does not hold before time %d", p.loaded.Relations[l.with.Relation].Name, l.time), p.Line(l.with.Pos)})
+	d.Notes = []report.Note{p.note(origin, relation.Name+" comes from here")}
+	d.Fixes = p.insertAbove(origin, ast.Persistence(relation.Name, relation.Arity()))
+	if l.with != nil && p.Loaded.Relations[l.with.Relation].For == "" {
+		d.Notes = append(d.Notes, p.note(l.with.Pos, fmt.Sprintf("%s does not hold before time %d", p.Loaded.Relations[l.with.Relation].Name, l.time)))
 	}
 	return d
-}
-
-// Persistence returns the text of the rule that persists a relation.
-func Persistence(relation string, columns int) string {
-	args := ast.Arguments(columns)
-	return fmt.Sprintf("%s(%s)@next :- %s(%s);", relation, args, relation, args)
 }

@@ -1,25 +1,25 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/dedalus/internal/warn"
+	"molly/dedalus/internal/report"
 )
 
-// everyNode stands for every node in a fact, but only without quotes.
-const everyNode = "*"
+// EveryNode stands for every node in a fact, but only without quotes.
+const EveryNode = "*"
 
 // quotedStars warns about the string "*" as the location of a tuple or the receiver of a message.
 // A program that tests for this string gives it a meaning of its own, and gets no warning.
-func (p *Program) quotedStars(nodes []string) (list Diagnostics) {
-	d, star := p.loaded, datalog.String(everyNode)
-	if slices.Contains(p.settings.Nodes, everyNode) || testsFor(d, star) {
+func (p *Spec) quotedStars(nodes []string) (list []report.Finding) {
+	d, star := p.Loaded, datalog.String(EveryNode)
+	if slices.Contains(p.Directive.Nodes, EveryNode) || testsFor(d, star) {
 		return nil
 	}
 	warn := func(at datalog.Position, id datalog.RelID, hint string) {
-		if !slices.ContainsFunc(list, func(w Diagnostic) bool { return w.Pos == at }) {
+		if !slices.ContainsFunc(list, func(w report.Finding) bool { return w.Pos == at }) {
 			name := d.SourceName(id)
 			message := fmt.Sprintf(`"*" is an ordinary string, so %s does not reach every node`, name)
 			list = append(list, p.warning(at, name, "no-node", message, hint))
@@ -56,12 +56,12 @@ func (p *Program) quotedStars(nodes []string) (list Diagnostics) {
 }
 
 // canBe reports whether each premise that binds a variable can give it the value "*".
-func canBe(r *datalog.Rule, variable datalog.Term, values warn.ColumnStrings) bool {
+func canBe(r *datalog.Rule, variable datalog.Term, values ColumnStrings) bool {
 	bound := false
 	for _, l := range r.Body {
 		if column := slices.Index(l.Atom.Args, variable); l.Kind == datalog.Positive && column >= 0 {
 			held := values(l.Atom.Relation, column)
-			if held != nil && !held[everyNode] {
+			if held != nil && !held[EveryNode] {
 				return false
 			}
 			bound = bound || held != nil
@@ -84,7 +84,7 @@ func testsFor(d *datalog.Program, v datalog.Value) bool {
 // relation is global data, whose location is irrelevant.
 func readAtNodes(d *datalog.Program, id datalog.RelID) bool {
 	return slices.ContainsFunc(d.Rules, func(r datalog.Rule) bool {
-		return !r.Generated() && !warn.Persists(&r) && slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+		return !r.Generated() && !Persists(&r) && slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
 			return l.Kind != datalog.Comparison && l.Atom.Relation == id && l.Atom.Args[0].Kind != datalog.Wildcard
 		})
 	})

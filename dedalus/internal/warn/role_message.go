@@ -1,20 +1,21 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
 	"slices"
 
 	"molly/dedalus/datalog"
+	"molly/dedalus/internal/report"
 	"molly/internal/base/numeral"
 )
 
 const codeWrongRole = "wrong-role"
 
-// misaddressed warns about each rule that sends a message only to nodes of a role at which no rule
+// Misaddressed warns about each rule that sends a message only to nodes of a role at which no rule
 // can read it. It skips messages without a handler, which a property may check to be absent there.
-func (p *Program) misaddressed(nodes []string) (list Diagnostics) {
-	d := p.loaded
-	if p.roles == nil {
+func (p *Spec) Misaddressed(nodes []string) (list []report.Finding) {
+	d := p.Loaded
+	if p.Roles == nil {
 		return nil
 	}
 	placement := d.Placement(nodes)
@@ -80,11 +81,11 @@ func messageReaders(d *datalog.Program, placement *datalog.Placement) map[string
 }
 
 // smallestRole returns the smallest role that has all the nodes. It is nil if there are none.
-func (p *Program) smallestRole(nodes []string) (smallest *Role) {
-	for i, r := range p.roles {
+func (p *Spec) smallestRole(nodes []string) (smallest *Role) {
+	for i, r := range p.Roles {
 		lacks := slices.ContainsFunc(nodes, func(n string) bool { return !slices.Contains(r.Nodes, n) })
 		if nodes != nil && !lacks && (smallest == nil || len(r.Nodes) < len(smallest.Nodes)) {
-			smallest = &p.roles[i]
+			smallest = &p.Roles[i]
 		}
 	}
 	return smallest

@@ -1,32 +1,27 @@
-package dedalus
+package warn
 
 import (
+	"fmt"
 	"slices"
 
 	"molly/dedalus/datalog"
+	"molly/dedalus/internal/report"
 	"molly/failure"
 )
 
-const (
-	codeInadmissible = "inadmissible"
-	codeNoSkew       = "no-skew"
-)
-
 // Inadmissible warns about each kind of fault that a setting requests but its other bounds exclude.
-func (p *Program) Inadmissible(s Setting) Diagnostics { return p.Unignored(p.inadmissible(s)) }
-
-func (p *Program) inadmissible(s Setting) (list Diagnostics) {
+func (p *Spec) Inadmissible(s Setting) (list []report.Finding) {
 	spec := s.Spec
 	warn := func(kind, reason string) {
-		d := Warned(codeInadmissible, "no %s is admissible under %v: %s", kind, spec, reason)
-		d.Pos, d.Line = p.settings.Pos, p.Line(p.settings.Pos)
+		d := p.warning(p.Directive.Pos, "", report.CodeInadmissible, fmt.Sprintf("no %s is admissible under %v: %s", kind, spec, reason), "")
+		d.Width = 1
 		d.Harmless = p.switchesOff(kind, spec)
 		list = append(list, d)
 	}
 	for _, e := range spec.Exclusions(s.Nodes) {
 		warn(e.Kind, e.Reason)
 	}
-	if spec.Restarts == 0 && slices.ContainsFunc(p.program.Relations, func(r datalog.Relation) bool { return r.SyncedBy != "" }) {
+	if spec.Restarts == 0 && slices.ContainsFunc(p.Program.Relations, func(r datalog.Relation) bool { return r.SyncedBy != "" }) {
 		warn("lost write", "only a restart loses unsynced writes; set crashes and restarts")
 	}
 	return list
@@ -34,8 +29,8 @@ func (p *Program) inadmissible(s Setting) (list Diagnostics) {
 
 // switchesOff reports whether a failure model sets the directive's bound for a kind of fault to 0. That is
 // deliberate, although other settings or declarations are left without an effect.
-func (p *Program) switchesOff(kind string, spec failure.Spec) bool {
-	own := p.settings
+func (p *Spec) switchesOff(kind string, spec failure.Spec) bool {
+	own := p.Directive
 	noCrashes := own.Crashes != nil && *own.Crashes > 0 && spec.Crashes == 0
 	switch kind {
 	case "crash", "restart":
@@ -48,17 +43,17 @@ func (p *Program) switchesOff(kind string, spec failure.Spec) bool {
 	return false
 }
 
-// unskewed warns if the program reads localtime although all clocks are exact, unless the directive
+// Unskewed warns if the program reads localtime although all clocks are exact, unless the directive
 // sets skew: a setting of 0, there or in a flag that overrides it, is deliberate.
-func (p *Program) unskewed(spec failure.Spec) Diagnostics {
-	d := p.loaded
-	if d.LocalTime == "" || spec.Skew > 0 || p.settings.Skew != nil {
+func (p *Spec) Unskewed(spec failure.Spec) []report.Finding {
+	d := p.Loaded
+	if d.LocalTime == "" || spec.Skew > 0 || p.Directive.Skew != nil {
 		return nil
 	}
 	for _, r := range d.Rules {
 		for _, l := range r.Body {
 			if l.Kind != datalog.Comparison && d.Relations[l.Atom.Relation].Name == d.LocalTime {
-				return Diagnostics{p.warning(l.Atom.Pos, d.LocalTime, codeNoSkew,
+				return []report.Finding{p.warning(l.Atom.Pos, d.LocalTime, report.CodeNoSkew,
 					"skew is not set, so localtime equals now at every node",
 					"to let clocks differ, add `skew=1` to the directive or use verify --skew; "+
 						"for exact clocks, add `skew=0` to the directive")}

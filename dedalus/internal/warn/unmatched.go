@@ -1,4 +1,4 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
@@ -11,19 +11,19 @@ import (
 	"molly/dedalus/internal/report"
 )
 
-// unmatchedStrings warns about premises that compare a column with a string that it never holds.
-func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
+// UnmatchedStrings warns about premises that compare a column with a string that it never holds.
+func (p *Spec) UnmatchedStrings(nodes []string) (list []report.Finding) {
 	if len(nodes) == 0 {
 		nodes = nil
 	}
 	for _, m := range p.writtenUnmatched(nodes) {
-		reported := func(d Diagnostic) bool { return d.Pos == m.Pos && d.Code == report.CodeMisspelled }
-		if slices.ContainsFunc(p.warnings, reported) {
+		reported := func(d report.Finding) bool { return d.Pos == m.Pos && d.Code == report.CodeMisspelled }
+		if slices.ContainsFunc(p.Warnings, reported) {
 			continue
 		}
-		name := p.loaded.Relations[m.Relation].Name
+		name := p.Loaded.Relations[m.Relation].Name
 		switch {
-		case m.Wanted == everyNode:
+		case m.Wanted == EveryNode:
 			list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, "to match any value, write `_`"))
 		case m.Meant != "":
 			list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant)))
@@ -33,8 +33,8 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 			list = append(list, w)
 		}
 	}
-	for _, m := range p.loaded.UnreadStrings(nodes) {
-		name := p.loaded.SourceName(m.Relation)
+	for _, m := range p.Loaded.UnreadStrings(nodes) {
+		name := p.Loaded.SourceName(m.Relation)
 		list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant)))
 	}
 	return list
@@ -45,15 +45,15 @@ var answers = [][2]string{{"y", "n"}, {"yes", "no"}, {"true", "false"}}
 
 // isOtherAnswer reports whether a premise handles an answer that this instance never gives. If several rules give the
 // other answer, one may have been copied without a change.
-func (p *Program) isOtherAnswer(m datalog.UnmatchedString) bool {
+func (p *Spec) isOtherAnswer(m datalog.UnmatchedString) bool {
 	if len(m.Held) != 1 {
 		return false
 	}
 	given, wanted := strings.ToLower(m.Held[0]), strings.ToLower(m.Wanted)
 	writers := map[datalog.Position]bool{}
-	for _, r := range p.loaded.Rules {
+	for _, r := range p.Loaded.Rules {
 		answer := datalog.HeadTerm{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.String(m.Held[0])}}
-		if p.loaded.SourceName(r.Head.Relation) == p.loaded.SourceName(m.Relation) && slices.Contains(r.Head.Args, answer) {
+		if p.Loaded.SourceName(r.Head.Relation) == p.Loaded.SourceName(m.Relation) && slices.Contains(r.Head.Args, answer) {
 			writers[r.Pos] = true
 		}
 	}
@@ -62,21 +62,21 @@ func (p *Program) isOtherAnswer(m datalog.UnmatchedString) bool {
 
 // writtenUnmatched lists the unmatched strings of the selected properties and the protocol. It omits those that a
 // selection adds, by comparing the first column of a rule with the names of properties.
-func (p *Program) writtenUnmatched(nodes []string) []datalog.UnmatchedString {
-	found := p.loaded.UnmatchedStrings(nodes)
-	if p.unselected == nil || found == nil {
+func (p *Spec) writtenUnmatched(nodes []string) []datalog.UnmatchedString {
+	found := p.Loaded.UnmatchedStrings(nodes)
+	if p.Unselected == nil || found == nil {
 		return found
 	}
-	written := p.unselected.UnmatchedStrings(nodes)
+	written := p.Unselected.UnmatchedStrings(nodes)
 	return slices.DeleteFunc(found, func(m datalog.UnmatchedString) bool {
 		return !slices.ContainsFunc(written, func(w datalog.UnmatchedString) bool { return w.Pos == m.Pos && w.Wanted == m.Wanted })
 	})
 }
 
-// unmatchedLocations warns about an invariant that joins two relations at one node, although they exist
+// UnmatchedLocations warns about an invariant that joins two relations at one node, although they exist
 // on different nodes. Each premise matches by itself, so the check for vacuity accepts the rule.
-func (p *Program) unmatchedLocations(nodes []string) (list Diagnostics) {
-	d := p.loaded
+func (p *Spec) UnmatchedLocations(nodes []string) (list []report.Finding) {
+	d := p.Loaded
 	if len(nodes) == 0 {
 		return nil
 	}
@@ -92,7 +92,7 @@ func (p *Program) unmatchedLocations(nodes []string) (list Diagnostics) {
 		for k, b := range premises {
 			for _, a := range premises[:k] {
 				atA, atB, apart := placement().Apart(a, b)
-				reported := slices.ContainsFunc(list, func(w Diagnostic) bool { return w.Pos == b.Pos })
+				reported := slices.ContainsFunc(list, func(w report.Finding) bool { return w.Pos == b.Pos })
 				if !apart || atA == nil || atB == nil || reported {
 					continue
 				}
@@ -119,10 +119,10 @@ func derivedPremises(d *datalog.Program, r *datalog.Rule, derived map[string]boo
 }
 
 // switchedOff reports whether another value of a named constant could make a premise match.
-func (p *Program) switchedOff(m datalog.UnmatchedString, nodes []string) bool {
-	return slices.ContainsFunc(p.constants, func(k Constant) bool {
-		text := k.Value.Text()
-		return k.Value.Type() == datalog.Text &&
+func (p *Spec) switchedOff(m datalog.UnmatchedString, nodes []string) bool {
+	return slices.ContainsFunc(p.Constants, func(value datalog.Value) bool {
+		text := value.Text()
+		return value.Type() == datalog.Text &&
 			(text == m.Wanted || (slices.Contains(m.Held, text) && !slices.Contains(nodes, text)))
 	})
 }

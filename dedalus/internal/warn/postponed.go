@@ -1,16 +1,17 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
 	"slices"
 
 	"molly/dedalus/datalog"
+	"molly/dedalus/internal/report"
 )
 
-// postponed warns about each premise p(…)@k of an invariant that reads a fact which a pause can
+// Postponed warns about each premise p(…)@k of an invariant that reads a fact which a pause can
 // postpone. The invariant would miss the violations of the runs with that pause.
-func (p *Program) postponed(s Setting) (list Diagnostics) {
-	d := p.loaded
+func (p *Spec) Postponed(s Setting) (list []report.Finding) {
+	d := p.Loaded
 	if s.Spec.Pauses == 0 {
 		return nil
 	}

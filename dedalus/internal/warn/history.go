@@ -1,17 +1,17 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
 	"slices"
 
 	"molly/dedalus/datalog"
-	"molly/dedalus/internal/warn"
+	"molly/dedalus/internal/report"
 )
 
 // lostHistory warns about volatile state that only invariants read, if losing it can hide a violation.
 // A relation whose tuples expire is current state instead of history.
-func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnostics) {
-	d := p.loaded
+func (p *Spec) lostHistory(erasable func(datalog.RelID) bool) (list []report.Finding) {
+	d := p.Loaded
 	owner := func(r datalog.RelID) datalog.RelID {
 		if id, generated := d.Lookup(d.Relations[r].For); generated {
 			return id
@@ -55,7 +55,7 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 		id := owner(r.Head.Relation)
 		name := d.Relations[id].Name
 		if r.Timing != datalog.Inductive || !evidence[id] || used[id] || d.Relations[id].Ghost ||
-			id == d.Never || slices.Contains(d.Stable, id) || p.offNodes[name] || p.configuration(id) || guardsItself(d, id) {
+			id == d.Never || slices.Contains(d.Stable, id) || p.OffNodes[name] || p.configuration(id) || guardsItself(d, id) {
 			continue
 		}
 		used[id] = true // report each relation only once
@@ -64,10 +64,10 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 		}
 		w := p.warning(r.Pos, name, "lost-history",
 			fmt.Sprintf("a restart erases %s, which only invariants read, so a violation can go unnoticed", name),
-			warn.GhostHint(d, id, "if it records past events")+
+			GhostHint(d, id, "if it records past events")+
 				"; if it is a status that ends with a crash, such as leadership, ignore this warning")
-		if warn.CanBeGhost(d, id) {
-			w.Fixes = p.InsertAbove(r.Pos, "ghost "+name+";")
+		if CanBeGhost(d, id) {
+			w.Fixes = p.insertAbove(r.Pos, "ghost "+name+";")
 		}
 		list = append(list, w)
 	}

@@ -1,7 +1,8 @@
-package dedalus
+package warn
 
 import (
 	"molly/dedalus/datalog"
+	"molly/dedalus/internal/report"
 	"molly/failure"
 )
 
@@ -9,33 +10,32 @@ import (
 // fire. Without a fixpoint by then, the check is skipped.
 const maxSteadyStateTime = 1000
 
-// disjointPremises warns about rules whose premises can each hold, but never in the same round of any
+// DisjointPremises warns about rules whose premises can each hold, but never in the same round of any
 // run. This check is for programs whose "// molly:" directive sets no end of time (EOT).
-func (p *Program) disjointPremises() Diagnostics {
-	var spec failure.Spec
-	p.settings.Apply(&spec)
+func (p *Spec) DisjointPremises() []report.Finding {
+	spec := p.Directive.Spec
 	if spec.Untimely() || spec.Pauses > 0 {
 		return nil // these faults can bring the premises together
 	}
-	if spec.Restarts > 0 && p.settings.EFF == nil {
+	if spec.Restarts > 0 && p.Directive.EFF == nil {
 		spec.EFF = maxSteadyStateTime / 2
 	}
 	x := p.steadyLifetimes(spec)
 	if x == nil {
 		return nil
 	}
-	var list Diagnostics
+	var list []report.Finding
 	reported := map[datalog.RelID]bool{}
-	for i := range p.loaded.Rules {
-		r := &p.loaded.Rules[i]
+	for i := range p.Loaded.Rules {
+		r := &p.Loaded.Rules[i]
 		if !x.Separate(r) {
 			continue // Blame reads all variants of the rule, which can be thousands
 		}
-		at, separate := p.loaded.Blame(r, x.Separate)
+		at, separate := p.Loaded.Blame(r, x.Separate)
 		if !separate {
 			continue
 		}
-		if p.loaded.Relations[r.Head.Relation].For != "" || r.Generated() {
+		if p.Loaded.Relations[r.Head.Relation].For != "" || r.Generated() {
 			continue // the source rule has the same premises
 		}
 		found := x.neverTogether(nil, r)
@@ -46,7 +46,7 @@ func (p *Program) disjointPremises() Diagnostics {
 			}
 		}
 		if len(found) == 0 {
-			name := p.loaded.Relations[r.Head.Relation].Name
+			name := p.Loaded.Relations[r.Head.Relation].Name
 			d := p.warning(at, name, "unreachable",
 				"this "+r.PartAt(at)+" never fires: its premises never hold at the same time",
 				"`molly run` shows when each of them holds")
@@ -60,9 +60,9 @@ func (p *Program) disjointPremises() Diagnostics {
 }
 
 // steadyLifetimes returns the lifetimes in runs of any length, or nil if the analysis reaches no fixpoint.
-func (p *Program) steadyLifetimes(spec failure.Spec) *lifetimes {
+func (p *Spec) steadyLifetimes(spec failure.Spec) *lifetimes {
 	spec.EOT = maxSteadyStateTime
-	if x := lifetimesOf(p.loaded, p.loaded.Inputs, spec); x.Rounds() < maxSteadyStateTime {
+	if x := lifetimesOf(p.Loaded, p.Loaded.Inputs, spec); x.Rounds() < maxSteadyStateTime {
 		return x
 	}
 	return nil

@@ -1,4 +1,4 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
+	"molly/dedalus/internal/report"
 	"molly/internal/base/nearest"
 )
 
-// misplaced warns about inputs whose location (first column) is not a node. Global data often has
+// Misplaced warns about inputs whose location (first column) is not a node. Global data often has
 // such a location, so facts and messages are reported only if the location resembles a node name,
 // was a node until its role was resized, or seems to be exchanged with another column.
-func (p *Program) misplaced(nodes []string) (list Diagnostics) {
+func (p *Spec) Misplaced(nodes []string) (list []report.Finding) {
 	if len(nodes) == 0 {
 		return p.quotedStars(nil)
 	}
@@ -21,7 +22,7 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		seen[n], byLowerCase[strings.ToLower(n)] = true, n
 	}
 	list = p.quotedStars(nodes)
-	seen[everyNode] = seen[everyNode] || list != nil
+	seen[EveryNode] = seen[EveryNode] || list != nil
 	check := func(kind string, id datalog.RelID, location datalog.Value, at datalog.Position) {
 		if location.Type() != datalog.Text || seen[location.Text()] {
 			return
@@ -31,41 +32,41 @@ func (p *Program) misplaced(nodes []string) (list Diagnostics) {
 		if !similar {
 			meant, similar = misspelledNode(location.Text(), nodes)
 		}
-		if !similar && kind == "fact" && isLoneStray(p.loaded, id, location, nodes) {
+		if !similar && kind == "fact" && isLoneStray(p.Loaded, id, location, nodes) {
 			meant = nearest.Word(location.Text(), nodes)
 			similar = meant != "" && len(meant) != len(location.Text()) // with the same length, it is another of a series
 		}
-		if !similar && kind != "input" && !slices.Contains(p.replacedNodes, location.Text()) {
+		if !similar && kind != "input" && !slices.Contains(p.ReplacedNodes, location.Text()) {
 			return
 		}
 		hint := "the first column is the location; the nodes are " + strings.Join(nodes, ", ")
 		if similar {
 			hint = fmt.Sprintf("did you mean the node %q?", meant)
 		}
-		name := p.loaded.SourceName(id)
+		name := p.Loaded.SourceName(id)
 		list = append(list, p.warning(at, name, "no-node",
 			fmt.Sprintf("the %s %s is located at %v, which is not a node", kind, name, location), hint))
 	}
-	for _, f := range exchangedFacts(p.loaded, nodes) {
-		if name := p.loaded.SourceName(f.Relation); !seen[f.Args[0].Text()] {
+	for _, f := range exchangedFacts(p.Loaded, nodes) {
+		if name := p.Loaded.SourceName(f.Relation); !seen[f.Args[0].Text()] {
 			seen[f.Args[0].Text()] = true
 			list = append(list, p.warning(f.Pos, name, "no-node",
 				fmt.Sprintf("the fact %s is located at %v, which is not a node", name, f.Args[0]),
 				"the other facts of "+name+" have their node in the first column; are two columns exchanged?"))
 		}
 	}
-	for _, in := range p.loaded.Inputs {
-		if p.loaded.Relations[in.Relation].For == "" {
+	for _, in := range p.Loaded.Inputs {
+		if p.Loaded.Relations[in.Relation].For == "" {
 			check("input", in.Relation, in.Args[0], in.Pos)
 		}
 	}
-	for _, facts := range [][]datalog.Fact{p.loaded.Facts, p.loaded.Lasting} {
+	for _, facts := range [][]datalog.Fact{p.Loaded.Facts, p.Loaded.Lasting} {
 		for _, f := range facts {
 			check("fact", f.Relation, f.Args[0], f.Pos)
 		}
 	}
-	for i := range p.loaded.Rules {
-		if r := &p.loaded.Rules[i]; r.Timing == datalog.Asynchronous {
+	for i := range p.Loaded.Rules {
+		if r := &p.Loaded.Rules[i]; r.Timing == datalog.Asynchronous {
 			if to, fixed := r.Fixed(r.Head.Args[0].Term); fixed {
 				check("receiver of", r.Head.Relation, to, r.Pos)
 			}

@@ -1,9 +1,10 @@
-package dedalus
+package warn
 
 import (
 	"slices"
 
 	"molly/dedalus/datalog"
+	"molly/dedalus/internal/report"
 	"molly/failure"
 )
 
@@ -19,21 +20,21 @@ func observerRules(d *datalog.Program, properties ...datalog.RelID) (list []*dat
 	return list
 }
 
-// markDeadRules sets [datalog.Rule.Dead] if a warning shows that a rule of a never invariant cannot fire.
+// MarkDeadRules sets [datalog.Rule.Dead] if a warning shows that a rule of a never invariant cannot fire.
 // Each premise of such a rule matches by itself, so a search would take the rule to be exercised. An
 // ignored warning means that the author asserts exactly this.
-func (p *Program) markDeadRules() {
-	d := p.loaded
+func (p *Spec) MarkDeadRules() {
+	d := p.Loaded
 	rules := observerRules(d, d.Never)
 	if !slices.ContainsFunc(rules, func(r *datalog.Rule) bool { return len(r.Body) > 1 }) {
 		return
 	}
-	nodes := p.settings.Nodes
+	nodes := p.Directive.Nodes
 	if nodes == nil {
 		nodes = d.Places()
 	}
-	swapped := p.warnings.filter(func(w Diagnostic) bool { return w.Code == "swapped" })
-	emptyJoins, expiring := p.Unignored(slices.Concat(swapped, p.unmatchedLocations(nodes))), p.steadyLifetimes(failure.Spec{})
+	swapped := slices.DeleteFunc(slices.Clone(p.Warnings), func(w report.Finding) bool { return w.Code != "swapped" })
+	emptyJoins, expiring := p.Unignored(slices.Concat(swapped, p.UnmatchedLocations(nodes))), p.steadyLifetimes(failure.Spec{})
 	for _, r := range rules {
 		for _, w := range emptyJoins {
 			if slices.ContainsFunc(r.Body, func(l datalog.Literal) bool { return l.Kind == datalog.Positive && l.Atom.Pos == w.Pos }) {
@@ -44,7 +45,7 @@ func (p *Program) markDeadRules() {
 			continue
 		}
 		for _, l := range expiring.neverTogether(nil, r) {
-			for _, w := range p.Unignored(Diagnostics{p.droppedDiagnostic(expiring, l)}) {
+			for _, w := range p.Unignored([]report.Finding{p.droppedDiagnostic(expiring, l)}) {
 				r.Dead = &datalog.Mismatch{Pos: w.Pos, Text: w.Message, Timely: true}
 			}
 		}

@@ -1,4 +1,4 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
@@ -6,23 +6,22 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/report"
-	"molly/dedalus/internal/warn"
 )
 
-// forgotten warns about configuration that a restart erases at the nodes that may crash: relations that have
+// Forgotten warns about configuration that a restart erases at the nodes that may crash: relations that have
 // only timed facts and a persistence rule, are read by some rule, and are not stable. It also warns about
 // erasable state that only invariants read, which should be declared ghost. It returns nil without restarts.
-func (p *Program) forgotten(s Setting) Diagnostics {
+func (p *Spec) Forgotten(s Setting) []report.Finding {
 	if s.Spec.Restarts == 0 {
 		return nil
 	}
-	d := p.loaded
+	d := p.Loaded
 	erasable := func(datalog.RelID) bool { return true }
 	if s.Spec.Crashable != "" {
 		placement := d.Placement(s.Spec.Crashable.Names())
 		erasable = func(r datalog.RelID) bool { return placement.Locations(r) != nil }
 	}
-	var list Diagnostics
+	var list []report.Finding
 	for _, r := range d.Persistent {
 		if slices.Contains(d.Stable, r) || d.Relations[r].Ghost || !p.configuration(r) || !erasable(r) {
 			continue
@@ -34,7 +33,7 @@ func (p *Program) forgotten(s Setting) Diagnostics {
 		at, name := d.Facts[i].Pos, d.Relations[r].Name
 		w := p.warning(at, name, "forgotten", fmt.Sprintf("a restarted node loses %s, and no rule restores it", name),
 			fmt.Sprintf("to store it on disk, write `stable %s;`; to state a fact at every time, write `@1..`", name))
-		w.Fixes = p.InsertAbove(at, "stable "+name+";")
+		w.Fixes = p.insertAbove(at, "stable "+name+";")
 		list = append(list, w)
 	}
 	return slices.Concat(list, p.lostHistory(erasable), p.erasedWaits(erasable))
@@ -42,12 +41,12 @@ func (p *Program) forgotten(s Setting) Diagnostics {
 
 // configuration reports whether a relation has no rules other than persistence, and another rule
 // reads it.
-func (p *Program) configuration(r datalog.RelID) bool {
+func (p *Spec) configuration(r datalog.RelID) bool {
 	read := false
-	for i := range p.loaded.Rules {
-		rule := &p.loaded.Rules[i]
+	for i := range p.Loaded.Rules {
+		rule := &p.Loaded.Rules[i]
 		own := rule.Head.Relation == r
-		if own && !warn.Persists(rule) {
+		if own && !Persists(rule) {
 			return false
 		}
 		read = read || (!own && slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
@@ -58,11 +57,11 @@ func (p *Program) configuration(r datalog.RelID) bool {
 }
 
 // erasedWaits warns about transient relations that a restart empties.
-func (p *Program) erasedWaits(erasable func(datalog.RelID) bool) (list Diagnostics) {
-	d := p.loaded
+func (p *Spec) erasedWaits(erasable func(datalog.RelID) bool) (list []report.Finding) {
+	d := p.Loaded
 	inMemory := func(id datalog.RelID) bool {
 		r := d.Relations[id]
-		return d.CarriesOver(id) && r.For == "" && !r.Ghost && !slices.Contains(d.Stable, id) && !p.offNodes[r.Name] && erasable(id)
+		return d.CarriesOver(id) && r.For == "" && !r.Ghost && !slices.Contains(d.Stable, id) && !p.OffNodes[r.Name] && erasable(id)
 	}
 	for _, t := range d.Transients {
 		erased := slices.DeleteFunc(d.LocalSources(t.Relation, false, inMemory), func(id datalog.RelID) bool {

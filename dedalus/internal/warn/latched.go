@@ -1,4 +1,4 @@
-package dedalus
+package warn
 
 import (
 	"fmt"
@@ -6,13 +6,13 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
-	"molly/dedalus/internal/warn"
+	"molly/dedalus/internal/report"
 )
 
-// latched warns about relations that only record a violation, and that a `never` invariant could
+// Latched warns about relations that only record a violation, and that a `never` invariant could
 // replace: they are persisted, derived by deductive rules, and read only by `post`, under notin.
-func (p *Program) latched() Diagnostics {
-	d := p.loaded
+func (p *Spec) Latched() []report.Finding {
+	d := p.Loaded
 	if d.Post == datalog.NoRelation {
 		return nil
 	}
@@ -27,7 +27,7 @@ func (p *Program) latched() Diagnostics {
 			}
 		}
 	}
-	var list Diagnostics
+	var list []report.Finding
 	for _, r := range d.Persistent {
 		if !missed[r] {
 			continue
@@ -48,8 +48,8 @@ func (p *Program) latched() Diagnostics {
 
 // latch returns the first deductive rule for a persisted relation that post negates, if the
 // relation is only a violation flag: nothing else reads it or supplies it. Otherwise it returns nil.
-func (p *Program) latch(r datalog.RelID) *datalog.Rule {
-	d := p.loaded
+func (p *Spec) latch(r datalog.RelID) *datalog.Rule {
+	d := p.Loaded
 	given := func(f datalog.Fact) bool { return f.Relation == r }
 	if slices.ContainsFunc(d.Facts, given) || slices.ContainsFunc(d.Lasting, given) ||
 		slices.ContainsFunc(d.Inputs, func(in datalog.Input) bool { return in.Relation == r }) {
@@ -60,7 +60,7 @@ func (p *Program) latch(r datalog.RelID) *datalog.Rule {
 		rule := &d.Rules[i]
 		if rule.Head.Relation == r {
 			switch {
-			case warn.Persists(rule):
+			case Persists(rule):
 				continue
 			case rule.Timing != datalog.Deductive:
 				return nil

@@ -1,4 +1,4 @@
-package dedalus
+package warn
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 )
 
@@ -16,11 +17,10 @@ import (
 // VersionParts returns the clauses that change if the header of the part declaration at a position gets a
 // column with its send time, and the edits that make this change. Both are empty if the relations are
 // also used in a way that it cannot rewrite.
-func (p *Program) VersionParts(at datalog.Position) (clauses []string, fix Fix) {
-	d := p.loaded
+func VersionParts(d *datalog.Program, sources []*report.File, at datalog.Position) (clauses []string, fix report.Fix) {
 	i := slices.IndexFunc(d.Parts, func(part datalog.Part) bool { return part.Pos == at })
 	if i < 0 {
-		return nil, Fix{}
+		return nil, report.Fix{}
 	}
 	names := []string{d.Relations[d.Parts[i].Header].Name}
 	for _, part := range d.Parts {
@@ -37,14 +37,14 @@ func (p *Program) VersionParts(at datalog.Position) (clauses []string, fix Fix) 
 	}
 	column := ast.FreshName(taken, "sent")
 	fix.Title = "add the send time to " + names[0] + " and its parts (can prevent a proof)"
-	for _, s := range p.sources {
+	for _, s := range sources {
 		for c := range syntax.ScanClauses(s.Name, s.Text) {
 			v := &versioning{
 				Clause: c, program: d, roles: c.Roles(), names: names, column: column,
 				added: map[int]string{},
 			}
 			if !v.rewrite() {
-				return nil, Fix{}
+				return nil, report.Fix{}
 			}
 			if len(v.added) > 0 {
 				clauses, fix.Edits = append(clauses, v.text()), append(fix.Edits, v.edits()...)
@@ -146,10 +146,10 @@ func (v *versioning) text() string {
 	return b.String() + ";"
 }
 
-func (v *versioning) edits() (list []Edit) {
+func (v *versioning) edits() (list []ast.Edit) {
 	for i, t := range v.Tokens {
 		if v.added[i] != "" {
-			list = append(list, Edit(ast.SpanOf(t).InsertAfter(v.added[i])))
+			list = append(list, ast.SpanOf(t).InsertAfter(v.added[i]))
 		}
 	}
 	return list
