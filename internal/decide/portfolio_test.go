@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"molly"
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
@@ -96,11 +95,11 @@ func BenchmarkPortfolio(b *testing.B) {
 }
 
 func loadOpen(b testing.TB, files fs.FS, name string) decide.Problem {
-	source, err := molly.LoadFS(b.Context(), files, name)
-	if err != nil {
-		b.Fatal(err)
+	source, problems := dedalus.Loader{Library: files}.LoadShipped(name)
+	if source == nil {
+		b.Fatal(problems)
 	}
-	p, err := decide.Open(source.Program, dedalus.Settings{})
+	p, err := decide.Open(source, dedalus.Settings{})
 	if err != nil {
 		b.Fatal(err)
 	}

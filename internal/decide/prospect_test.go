@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"molly"
-
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
@@ -42,11 +40,11 @@ func traced(trace *worktrace.Trace, path ...string) (found *worktrace.Search) {
 }
 
 func TestAScopeThatReachesNoClaimIsNotProved(t *testing.T) {
-	source, err := molly.Load(t.Context(), "consensus/raft")
-	if err != nil {
-		t.Fatal(err)
+	source, problems := dedalus.Loader{}.Load("../../protocols/consensus/raft.ded")
+	if source == nil {
+		t.Fatal(problems)
 	}
-	p, _ := decide.Open(source.Program, dedalus.Settings{})
+	p, _ := decide.Open(source, dedalus.Settings{})
 	var trace worktrace.Trace
 	decide.OnlyScopes(trace.Attach(t.Context()), *p, portfolio.Attempt{}, meter.Second/2)
 	// A single term elects no second leader.

@@ -209,7 +209,7 @@ func TestCausesOfFailedProgress(t *testing.T) {
 		if volume.Reduced() && name == "bugs/rejoin_bug" {
 			continue // its search is slow
 		}
-		files := os.DirFS("../../../viz/internal/figure/testdata")
+		files := os.DirFS("../../../viz/internal/crosscheck/testdata")
 		if strings.HasPrefix(name, "bugs/") {
 			files = os.DirFS("../testdata")
 		}

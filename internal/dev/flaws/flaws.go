@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 // Flaw is a faulty protocol with a violating run, which need not be the shortest.
@@ -41,4 +43,26 @@ func Read(t testing.TB, dir string) (list []Flaw) {
 		})
 	}
 	return list
+}
+
+// Load returns the program of a flaw, and the settings among its flags.
+func (f Flaw) Load(t testing.TB) (*dedalus.Program, dedalus.Settings) {
+	t.Helper()
+	loader := dedalus.Loader{Constants: map[string]string{}, Roles: map[string][]string{}}
+	var settings dedalus.Settings
+	for _, flag := range f.Flags {
+		name, value, _ := strings.Cut(flag[2:], "=")
+		if strings.HasPrefix(flag, "-D") {
+			loader.Constants[name] = value
+		} else if role, nodes, isRole := strings.Cut(value, "="); isRole {
+			loader.Roles[role] = strings.Split(nodes, ",")
+		} else if err := settings.Set(name, value); err != nil {
+			t.Fatal(err)
+		}
+	}
+	source, problems := loader.Load(f.File)
+	if source == nil {
+		t.Fatal(problems)
+	}
+	return source, settings
 }

@@ -4,15 +4,13 @@ import (
 	"context"
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
 
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/decide"
 	"molly/internal/dev/flaws"
-	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/runs/guided"
 	"molly/internal/runs/rounds"
@@ -26,32 +24,35 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// load returns the problem of a flaw, with open bounds of up to 96 rounds.
-func load(t testing.TB, f flaws.Flaw) decide.Problem {
-	t.Helper()
-	loader := dedalus.Loader{Constants: map[string]string{}, Roles: map[string][]string{}}
-	var settings dedalus.Settings
-	for _, flag := range f.Flags {
-		name, value, _ := strings.Cut(flag[2:], "=")
-		if strings.HasPrefix(flag, "-D") {
-			loader.Constants[name] = value
-		} else if role, nodes, isRole := strings.Cut(value, "="); isRole {
-			loader.Roles[role] = strings.Split(nodes, ",")
-		} else if err := settings.Set(name, value); err != nil {
-			t.Fatal(err)
-		}
-	}
-	source, problems := loader.Load(f.File)
-	if source == nil {
-		t.Fatal(problems)
-	}
-	return open(source, settings)
+type problem struct {
+	Program *datalog.Program
+	verify.Options
 }
 
-func open(source *dedalus.Program, settings dedalus.Settings) decide.Problem {
-	p := must(decide.Open(source, settings))
-	p.Spec.EOT, p.Spec.EFF = 96, 96
-	return *p
+// load returns the problem of a flaw, with open bounds of up to 96 rounds.
+func load(t testing.TB, f flaws.Flaw) problem {
+	t.Helper()
+	return open(f.Load(t))
+}
+
+func open(source *dedalus.Program, settings dedalus.Settings) problem {
+	settings.EOT, settings.EFF = new(1), new(0)
+	s := must(source.UnlistedSetting(settings))
+	s.Spec.EOT, s.Spec.EFF = 96, 96
+	return problem{source.Datalog(), verify.Options{Spec: s.Spec, Nodes: s.Nodes}}
+}
+
+// replay runs some faults on the ordinary evaluator.
+func replay(ctx context.Context, source *datalog.Program, o verify.Options, faults failure.Scenario) (*verify.Judged, error) {
+	p, err := source.WithScenario(o.Nodes, o.Spec, faults)
+	if err != nil {
+		return nil, err
+	}
+	o.Spec.Inputs = p.Choices()
+	if faults, err = o.Spec.Inputs.FindAll(faults); err != nil {
+		return nil, err
+	}
+	return verify.Judge(ctx, p, o, faults)
 }
 
 func named(t *testing.T, name string) flaws.Flaw {
@@ -59,7 +60,7 @@ func named(t *testing.T, name string) flaws.Flaw {
 	return list[slices.IndexFunc(list, func(f flaws.Flaw) bool { return f.Name == name })]
 }
 
-func newSearch(p decide.Problem) *guided.Search {
+func newSearch(p problem) *guided.Search {
 	return must(guided.New(p.Program, guided.Options{Options: p.Options, OpenEOT: true, OpenEFF: true}))
 }
 
@@ -70,20 +71,20 @@ func limited(t testing.TB, work meter.Work) context.Context {
 }
 
 // confirm runs a finding on the ordinary evaluator.
-func confirm(t *testing.T, p decide.Problem, f *guided.Finding) *verify.Judged {
+func confirm(t *testing.T, p problem, f *guided.Finding) *verify.Judged {
 	t.Helper()
 	if f == nil {
 		t.Fatal("no finding")
 	}
 	p.Spec.EOT, p.Spec.EFF = f.EOT, f.EFF
-	run := must(decide.Replay(t.Context(), p.Program, p.Options, f.Faults))
+	run := must(replay(t.Context(), p.Program, p.Options, f.Faults))
 	if run.Violated == nil {
 		t.Fatalf("%+v violates nothing", f)
 	}
 	return run
 }
 
-func scripted(p decide.Problem, rounds int, words ...string) *guided.Finding {
+func scripted(p problem, rounds int, words ...string) *guided.Finding {
 	f := &guided.Finding{EOT: rounds, EFF: rounds}
 	for _, word := range words {
 		f.Faults = append(f.Faults, must(failure.ParseFault(word, p.Nodes)))
@@ -91,7 +92,7 @@ func scripted(p decide.Problem, rounds int, words ...string) *guided.Finding {
 	return f
 }
 
-func parse(t *testing.T, spec string) decide.Problem {
+func parse(t *testing.T, spec string) problem {
 	t.Helper()
 	source, problems := dedalus.ParseString("test.ded", spec)
 	if problems.HasErrors() {
@@ -159,22 +160,6 @@ func TestFindsAMissedDeadline(t *testing.T) {
 	confirm(t, tight, newSearch(tight).Next(limited(t, meter.Second)))
 	if found := newSearch(parse(t, spec+"14;")).Next(limited(t, meter.Second/10)); found != nil {
 		t.Errorf("a deadline that is always met has the finding %+v", found)
-	}
-}
-
-// The exact searches cannot reach this bug, with chosen bounds or under given ones.
-func TestDecideUsesGuidedRuns(t *testing.T) {
-	tier.Second(t, "a full-size spec")
-	chosen := load(t, named(t, "raft-1"))
-	given := decide.Given(chosen.Program, chosen.Options)
-	given.Spec.EOT, given.Spec.EFF, given.Spec.Inputs = 40, 38, nil
-	given.Strategy = verify.Auto
-	for _, p := range []decide.Problem{chosen, given} {
-		v := must(decide.Decide(t.Context(), p, decide.Options{})).Verdict
-		keepsBounds := p.OpenEOT || (v.Spec.EOT == 40 && v.Spec.EFF == 38)
-		if v.Kind != verify.Counterexample || !keepsBounds {
-			t.Errorf("got %v under %v", v.Kind, v.Spec)
-		}
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 
 	"molly/dedalus"
 	"molly/internal/base/meter"
-	"molly/internal/decide"
 	"molly/internal/dev/pairs"
 	"molly/internal/dev/tier"
 	"molly/internal/runs/guided"
@@ -44,7 +43,7 @@ func TestGuidedRunsAgreeUnderEveryPairOfSettings(t *testing.T) {
 			if violated != (found != nil) {
 				t.Errorf("%s\nunder %v: the finding is %v, but the verdict is %v", source, spec, found, want.Kind)
 			} else if found != nil {
-				if run, err := decide.Replay(t.Context(), p.Datalog(), o, found.Faults); err != nil || run.Violated == nil {
+				if run, err := replay(t.Context(), p.Datalog(), o, found.Faults); err != nil || run.Violated == nil {
 					t.Errorf("%s\nunder %v: %v is no counterexample: %v", source, spec, found.Faults, err)
 				}
 			}

@@ -7,7 +7,6 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/decide"
 	"molly/internal/dev/flaws"
 	"molly/internal/dev/pairs"
 	"molly/internal/dev/volume"
@@ -121,7 +120,7 @@ func TestTargetedRunsReplayUnderEveryPairOfSettings(t *testing.T) {
 			if run == nil {
 				break
 			}
-			judged, err := decide.Replay(t.Context(), source.Datalog(), o, run.Faults)
+			judged, err := replay(t.Context(), source.Datalog(), o, run.Faults)
 			if err != nil || (found && judged.Violated == nil) {
 				t.Fatalf("under %v, Replay(%v) = %v, %v; want the run, with a violation if %v is true",
 					spec, run.Faults, judged, err, found)

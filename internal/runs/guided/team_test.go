@@ -4,20 +4,18 @@ import (
 	"context"
 	"reflect"
 	"runtime"
-	"strings"
 	"testing"
 	"time"
 
 	"molly/internal/base/meter"
-	"molly/internal/decide"
 	"molly/internal/dev/flaws"
 	"molly/internal/dev/tier"
 	"molly/internal/runs/guided"
 )
 
-const defaultEffort = decide.DefaultEffort * meter.Second
+const defaultEffort = 20 * meter.Second // that of molly verify
 
-func newTeam(p decide.Problem, effort meter.Work) *guided.Team {
+func newTeam(p problem, effort meter.Work) *guided.Team {
 	return must(guided.NewTeam(p.Program, guided.Options{Options: p.Options, OpenEOT: true, OpenEFF: true}, effort))
 }
 
@@ -76,29 +74,4 @@ func BenchmarkCores(b *testing.B) {
 	one, two := rate(1), rate(2)
 	b.ReportMetric(one, "runs/s")
 	b.ReportMetric(two/one, "speedup")
-}
-
-func TestInterruptedShrinkingKeepsTheViolation(t *testing.T) {
-	tier.Second(t, "a full-size spec")
-	p := load(t, named(t, "zab-3"))
-	ctx, interrupt := context.WithCancel(t.Context())
-	defer interrupt()
-	shrinking := false
-	var spent meter.Work
-	metered := meter.With(ctx, func(work meter.Work) {
-		if shrinking {
-			spent += work
-		}
-		if spent > meter.Second/10 {
-			interrupt()
-		}
-	})
-	answer := must(decide.Decide(metered, p, decide.Options{Progress: func(status string) {
-		shrinking = strings.Contains(status, "minimizing")
-	}}))
-	v := answer.Verdict
-	if ctx.Err() == nil || len(v.Findings) == 0 || v.MinimizationExecutions == 0 {
-		t.Fatalf("got %+v after %v; want a counterexample whose shrinking was interrupted", v, ctx.Err())
-	}
-	confirm(t, p, &guided.Finding{Faults: v.Findings[0].Scenario, EOT: v.Spec.EOT, EFF: v.Spec.EFF})
 }

@@ -1,4 +1,4 @@
-package legacy_test
+package crosscheck
 
 import (
 	"errors"

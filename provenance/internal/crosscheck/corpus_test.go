@@ -1,8 +1,7 @@
-package provenance_test
+package crosscheck_test
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -22,8 +21,6 @@ import (
 	"molly/internal/explain/waits"
 	"molly/provenance"
 )
-
-var update = flag.Bool("update", false, "rewrite the expected output in testdata/corpus")
 
 // TestCorpus compares complete explanations with those in testdata/corpus. A query names a view
 // with its numeric arguments, the goals, and the faults of the run:

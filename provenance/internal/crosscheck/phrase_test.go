@@ -1,4 +1,4 @@
-package provenance_test
+package crosscheck_test
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package skeleton_test
+package crosscheck
 
 import (
 	"errors"

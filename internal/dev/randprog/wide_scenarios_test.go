@@ -1,4 +1,4 @@
-package failure_test
+package randprog_test
 
 import (
 	"math/big"
@@ -9,6 +9,8 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 )
+
+var abc = []string{"a", "b", "c"}
 
 // wide returns a random failure model with few scenarios, drawing from all fault kinds.
 func wide(r *rand.Rand, nodes int, limit int64) failure.Spec {

@@ -1,0 +1,3 @@
+// Package crosscheck tests the figures of whole specs. In package figure, these tests would make Go compile its
+// dependents a second time.
+package crosscheck
