@@ -141,12 +141,14 @@ func (x *Session) child(e *node.Event, now result, differs *trace.Difference) *S
 }
 
 // Path returns the states from the root, exclusive, to s.
-func (s *State) Path() []*State {
-	list := make([]*State, 0, s.Depth)
-	for ; s.Parent != nil; s = s.Parent {
-		list = append(list, s)
+func (s *State) Path() []*State { return s.pathFrom(0) }
+
+// pathFrom returns the states from the ancestor at a depth, exclusive, to s.
+func (s *State) pathFrom(depth int) []*State {
+	list := make([]*State, s.Depth-depth)
+	for i := range slices.Backward(list) {
+		list[i], s = s, s.Parent
 	}
-	slices.Reverse(list)
 	return list
 }
 
@@ -163,15 +165,25 @@ func (x *Session) Travel(to *State) error {
 		}
 		from = from.Parent
 	}
-	path := to.Path()
 	if from != x.Current {
-		x.World.Restore(from.checkpoint)
-		x.Current = from
-		for _, s := range path[:from.Depth] {
+		x.restore(from)
+	}
+	return x.follow(to.pathFrom(from.Depth))
+}
+
+// restore moves to a state that has a checkpoint.
+func (x *Session) restore(to *State) {
+	x.World.Restore(to.checkpoint)
+	// Above the common ancestor of the two states, Next already leads to both.
+	for s, old := to, x.Current; s != old; {
+		if old.Depth > s.Depth {
+			old = old.Parent
+		} else {
 			s.Parent.Next = s
+			s = s.Parent
 		}
 	}
-	return x.follow(path[from.Depth:])
+	x.Current = to
 }
 
 // replay resets the nodes and follows the path to a state.
