@@ -27,32 +27,52 @@ type usage struct {
 	peak    int64   // resident memory, in KiB
 }
 
-// BenchmarkGrowth prints the table of docs/internals/benchmarks.md. It fails if a growth exceeds twice its target.
+// BenchmarkGrowth prints the table of docs/internals/benchmarks.md. It fails if a figure exceeds twice its target.
 func BenchmarkGrowth(b *testing.B) {
 	install(b)
 	report := table.NewWriter()
 	report.AppendHeader(table.Row{"Feature", "Input", "Sizes", "Small", "Large", "Memory", "Growth", "Target"})
 	for _, r := range rows {
-		b.Run(strings.ReplaceAll(r.name, "/", ",")+"/"+r.input, func(b *testing.B) {
-			var small, large usage
-			for b.Loop() {
-				small, large = r.measure(b, r.small), r.measure(b, r.large)
-			}
-			growth := large.seconds / small.seconds
-			if err := r.judge(growth); err != nil {
-				b.Error(err)
-			}
-			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(large.seconds, "large-s")
-			b.ReportMetric(growth, "growth")
-			b.ReportMetric(r.target, "target")
-			report.AppendRow(table.Row{r.label(), r.input,
-				humanize.Comma(int64(r.small)) + "; " + humanize.Comma(int64(r.large)),
-				fmt.Sprintf("%.2f s", small.seconds), fmt.Sprintf("%.2f s", large.seconds),
-				fmt.Sprintf("%d MiB", large.peak>>10), fmt.Sprintf("%.1f", growth), r.target})
-		})
+		comparison{row: r}.run(b, report)
 	}
+	b.Run("everyday", func(b *testing.B) {
+		for _, c := range everyday {
+			c.run(b, report)
+		}
+	})
 	fmt.Println(report.RenderMarkdown())
+}
+
+func (c comparison) run(b *testing.B, report table.Writer) {
+	b.Run(strings.ReplaceAll(c.name, "/", ",")+"/"+c.input, func(b *testing.B) {
+		if _, err := exec.LookPath(c.tool); c.tool != "" && err != nil {
+			b.Skip(err)
+		}
+		first, sizes, target := c.row, humanize.Comma(int64(c.large)), fmt.Sprint(c.target)
+		if c.baseline != "" {
+			first.command, first.want = c.baseline, ""
+		} else {
+			sizes = humanize.Comma(int64(c.small)) + "; " + sizes
+		}
+		if c.memory > 0 {
+			target += fmt.Sprintf("; %d MiB", c.memory)
+		}
+		var small, large usage
+		for b.Loop() {
+			small, large = first.measure(b, c.small), c.measure(b, c.large)
+		}
+		growth := large.seconds / small.seconds
+		if err := c.judge(growth, large.peak>>10); err != nil {
+			b.Error(err)
+		}
+		b.ReportMetric(0, "ns/op")
+		b.ReportMetric(large.seconds, "large-s")
+		b.ReportMetric(growth, "growth")
+		b.ReportMetric(c.target, "target")
+		report.AppendRow(table.Row{c.label(), c.input, sizes,
+			fmt.Sprintf("%.2f s", small.seconds), fmt.Sprintf("%.2f s", large.seconds),
+			fmt.Sprintf("%d MiB", large.peak>>10), fmt.Sprintf("%.1f", growth), target})
+	})
 }
 
 // BenchmarkGringo compares the CPU time of recursion with that of gringo. The target is half of it.
@@ -90,7 +110,7 @@ func BenchmarkGringo(b *testing.B) {
 func install(b *testing.B) {
 	python.SkipShim()
 	bin := b.TempDir()
-	build := exec.CommandContext(b.Context(), "go", "build", "-o", bin, "molly/cmd/molly", "./client", "./ledger")
+	build := exec.CommandContext(b.Context(), "go", "build", "-o", bin, "molly/cmd/molly", "./client", "./ledger", "./peer")
 	if out, err := build.CombinedOutput(); err != nil {
 		b.Fatalf("%v\n%s", err, out)
 	}
@@ -147,16 +167,20 @@ func (r row) label() string {
 	return "`" + feature + "`"
 }
 
-func (r row) judge(growth float64) error {
-	if growth <= 2*r.target {
-		return nil
+// judge takes the peak memory in MiB.
+func (c comparison) judge(growth float64, peak int64) error {
+	switch {
+	case growth > 2*c.target:
+		return fmt.Errorf("the time grows by a factor of %.1f, which is more than twice the target of %g", growth, c.target)
+	case c.memory > 0 && peak > 2*c.memory:
+		return fmt.Errorf("the peak memory is %d MiB, which is more than twice the target of %d", peak, c.memory)
 	}
-	return fmt.Errorf("the time grows by a factor of %.1f, which is more than twice the target of %g", growth, r.target)
+	return nil
 }
 
 func TestQuadraticGrowthFailsALinearTarget(t *testing.T) {
-	linear := row{target: 10}
-	if linear.judge(20) != nil || linear.judge(21) == nil || linear.judge(100) == nil {
+	linear := comparison{row: row{target: 10}, memory: 100}
+	if linear.judge(20, 200) != nil || linear.judge(21, 0) == nil || linear.judge(100, 0) == nil || linear.judge(10, 201) == nil {
 		t.Error("the limit is not twice the target")
 	}
 }

@@ -2,6 +2,7 @@ package growth
 
 import (
 	"fmt"
+	"math/bits"
 	"math/rand/v2"
 	"strings"
 )
@@ -174,6 +175,56 @@ post(N) :- got(N);
 `
 }
 
+// watchdog fences a worker that has been silent for Patience rounds. Its size is that of a table.
+func watchdog(int) string {
+	return `// molly: loss=no crashes=1 crashable=worker
+role worker = "w";
+role monitor = "m";
+const Patience = 3;
+beat(M)@async :- worker(_W), monitor(M) every 1;
+fenced(M) :- monitor(M), notin beat(M) after Patience;
+never("a live worker is fenced") :- fenced(M), worker(W), notin crash(M, W, _);
+`
+}
+
+// sparse has n nodes that repeat a rumor to two others each. It reaches all of them in about log n rounds.
+func sparse(n int) string {
+	var links strings.Builder
+	for i := range n {
+		for _, j := range []int{(i + 1) % n, 2 * i % n} {
+			if j != i {
+				fmt.Fprintf(&links, "link(\"n%d\", \"n%d\")@1..;\n", i, j)
+			}
+		}
+	}
+	return fmt.Sprintf(`// molly: eot=%d eff=3 crashes=0
+role server = "n0..n%d";
+persistent knows;
+knows("n0", "x")@1;
+rumor(M, R)@async :- knows(N, R), link(N, M);
+knows(N, R) :- rumor(N, R);
+pre(M, R) :- knows(_, R), server(M);
+post(M, R) :- knows(M, R);
+`, 2*bits.Len(uint(n))+3, n-1) + links.String()
+}
+
+// outbox has a leader that ships one more of n entries in each round, and deletes those that are acknowledged.
+func outbox(n int) string {
+	return fmt.Sprintf(`// molly: eot=%d eff=3 crashes=0
+role leader = "a";
+role follower = "b";
+persistent outbox, stored, cursor(L, I) key(L) default 0 at leader;
+ship(F, I)@async :- outbox(L, I), cursor(L, J), I <= J, follower(F);
+cursor(L, J + 1)@next :- cursor(L, J), outbox(L, J + 1);
+stored(F, I) :- ship(F, I);
+ack(L, I)@async :- ship(_F, I), leader(L);
+delete outbox(L, I)@next :- ack(L, I);
+never("dropped early") :- ack(_, I), follower(F), notin stored(F, I);
+pre(F, I) :- follower(F), outbox(_, I)@1;
+post(F, I) :- stored(F, I);
+`, n+8) + repeat(n, `outbox("a", %[1]d)@1;`)
+}
+
 // A program is a Datalog workload of one round, for Molly and for gringo.
 type program struct {
 	dedalus, asp string
@@ -214,6 +265,17 @@ var facts = program{
 		r := random()
 		for i := range n {
 			add("edge", i, r.IntN(n))
+		}
+	},
+}
+
+// sum is one aggregate over n facts.
+var sum = program{
+	dedalus: `total(N, sum<S>) :- file(N, _, S);`,
+	facts: func(n int, add func(string, ...int)) {
+		r := random()
+		for i := range n {
+			add("file", i, r.IntN(500))
 		}
 	},
 }

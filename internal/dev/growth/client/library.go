@@ -32,7 +32,7 @@ func viaLibrary(ctx context.Context, r request) (string, error) {
 		}
 		return fmt.Sprint(verify.Total(tally.Scenarios), " scenarios"), nil
 	case "explain":
-		return explain(ctx, q, r.tuple)
+		return explain(ctx, q, r.argument)
 	case "verify":
 		v, err := q.Verify(ctx, molly.Search{})
 		if err != nil {

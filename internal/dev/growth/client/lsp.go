@@ -22,7 +22,7 @@ func viaLSP(ctx context.Context, r request) (string, error) {
 	}
 	uri := "file://" + filepath.ToSlash(path)
 	method := "workspace/executeCommand"
-	params := object{"command": "molly." + r.name, "arguments": []object{{"uri": uri, "tuple": r.tuple}}}
+	params := object{"command": "molly." + r.name, "arguments": []object{{"uri": uri, "tuple": r.argument}}}
 	if r.name == "complete" {
 		method = "textDocument/completion"
 		params = object{"textDocument": object{"uri": uri}, "position": object{"line": strings.Count(r.source, "\n"), "character": 0}}

@@ -1,6 +1,8 @@
 // Command client makes one request about the spec s.ded, and prints the answer.
 //
 //	client go|lsp|mcp|playground REQUEST [TUPLE]
+//	client watch comment N
+//	client debug back N
 //
 // It waits for a server to exit, so that the server's CPU time counts as its own.
 package main
@@ -21,15 +23,16 @@ import (
 
 const file = "s.ded"
 
-type request struct{ name, tuple, source string }
+type request struct{ name, argument, source string }
 
 var interfaces = map[string]func(context.Context, request) (string, error){
 	"go": viaLibrary, "lsp": viaLSP, "mcp": viaMCP, "playground": viaPlayground,
+	"watch": viaWatch, "debug": viaDebugger,
 }
 
 func main() {
 	if len(os.Args) < 3 || interfaces[os.Args[1]] == nil {
-		log.Fatal("usage: client go|lsp|mcp|playground REQUEST [TUPLE]")
+		log.Fatal("usage: client go|lsp|mcp|playground|watch|debug REQUEST [ARGUMENT]")
 	}
 	source, err := os.ReadFile(file)
 	if err != nil {
