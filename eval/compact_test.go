@@ -140,14 +140,17 @@ func TestLargeCompactRunsAgree(t *testing.T) {
 		`size(N, count<X>) :- route(N, X, _); last(N, max<X>)@next :- route(N, X, _);`,
 		`never("high", X) :- token(N, X), X > 20; never("high", X) :- route(N, X, 3);`,
 		`peer(N, M, X) :- member(N, M), route(N, X, 1), notin boot(N);`,
+		`wide(N, X, M) :- member(N, M), route(N, X, _), notin boot(N); late(N, X)@next :- wide(N, X, "b"); late(N, 0) :- token(N, 14);`,
 		`stable route;`,
 	}
 	stores := [][2]string{
 		{"@1", "persistent route;"},
 		{"@1..", "route(N, X, Y)@next :- route(N, X, Y), X > 99;"},
 		{"@1", "route(N, X, Y)@next :- route(N, X, Y), notin token(N, 3 * X + 11);"},
+		{"@1", "persistent route; delete route(N, X, _)@next :- token(N, Y), route(N, X, Y);"},
+		{"@1", "route(N, X, Y)@next :- notin token(N, X), route(N, X, Y); route(N, X, Y)@next :- route(N, X, Y), X < 9;"},
 	}
-	for i := range volume.Tiered(12, 60, 600) {
+	for i := range volume.Tiered(20, 100, 1000) {
 		r := rand.New(rand.NewPCG(*seed+uint64(i), 8))
 		suffix, rules := stores[i%len(stores)][0], stores[i%len(stores)][1]
 		for _, part := range parts {
@@ -173,6 +176,7 @@ func TestCompactRunsCostWhatChanges(t *testing.T) {
 		{"@1", `persistent route; never("stuck") :- token(N, X), notin route(N, X, _);`},
 		{"@1..", `back(N, Y, X) :- route(N, X, Y), member(N, _); size(N, count<X>) :- back(N, X, _);`},
 		{"@1", `persistent route; route(N, 0 - T, 0) :- now(N, T);`},
+		{"@1", `persistent route; route(N, 0 - T, 0) :- now(N, T), token(N, _); back(N, Y, X) :- route(N, X, Y); late(N, X)@next :- back(N, _, X);`},
 		{"@1", `route(N, X, Y)@next :- route(N, X, Y), notin cut(N, X); cut("a", 1)@2;`},
 		{"@1", `persistent route; near(N, 0) :- route(N, 0, _); near(N, Y) :- near(N, X), route(N, X, Y);`},
 	} {
@@ -190,6 +194,19 @@ func TestCompactRunsCostWhatChanges(t *testing.T) {
 		if work-shortWork > 200*rounds || facts-shortFacts > 10*rounds {
 			t.Errorf("%s: %d more rounds take %d work and %d facts", c.rules, rounds, work-shortWork, facts-shortFacts)
 		}
+	}
+}
+
+// The tuples that a shrinking table keeps need no further facts.
+func TestShrinkingTablesKeepTheirFacts(t *testing.T) {
+	const rows, rounds = 1000, 50
+	ev := tableSpec(t, rows, "@1", `persistent route; delete route(N, X, _)@next :- token(N, X);`)
+	run, err := ev.RunCompact(t.Context(), failure.Spec{EOT: rounds}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if run.Facts() > 2*rows+10*rounds { // the last round has facts of its own
+		t.Errorf("the run has %d facts", run.Facts())
 	}
 }
 

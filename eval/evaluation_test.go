@@ -317,7 +317,7 @@ func TestBytes(t *testing.T) {
 	for i := range 60 {
 		fmt.Fprintf(&many, "w(\"a\", %d, %d)@1; w(\"b\", %d, %d)@1; ", i%7, i, i%5, i)
 	}
-	e, err := New(programOf(t, many.String()+`w(N, X, Y)@next :- w(N, X, Y); z(N, Y) :- p(N, X), w(N, X, Y); to("a", "b")@1; to("b", "a")@2; p("a", 1)@1; p("b", 2)@1; p(N, X)@next :- p(N, X); q(M, X)@async :- p(N, X), to(N, M); q(N, X)@next :- q(N, X), p(N, _);
+	e, err := New(programOf(t, many.String()+`w(N, X, Y)@next :- w(N, X, Y); z(N, Z) :- w(N, _, Y), w(N, Y, Z); to("a", "b")@1; to("b", "a")@2; p("a", 1)@1; p("b", 2)@1; p(N, X)@next :- p(N, X); q(M, X)@async :- p(N, X), to(N, M); q(N, X)@next :- q(N, X), p(N, _);
 		c(N, count<X>) :- q(N, X); r(N, Y) :- q(N, X), p(N, Y), q(N, Y);`), []string{"a", "b"}, Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ type index struct {
 	columns []int
 	slots   []chain // a hash table with open addressing
 	chains  int
+	scans   int     // the lookups that have done without it; see [table.shouldScan]
 	next    []int32 // by tuple: the next one with the same key, or -1
 }
 

@@ -124,6 +124,11 @@ func (l *Lineage) Args(f FactID) []datalog.Value {
 	return l.decode(l.row(f))
 }
 
+// CompareArgs orders the tuples of two facts like [datalog.CompareTuples], without copying them.
+func (l *Lineage) CompareArgs(f, g FactID) int {
+	return slices.CompareFunc(l.row(f), l.row(g), func(a, b valueID) int { return l.values.list[a].Compare(l.values.list[b]) })
+}
+
 // Fact returns the fact's relation, tuple and time.
 func (l *Lineage) Fact(f FactID) datalog.Fact {
 	return datalog.Fact{Relation: l.Relation(f), Args: l.Args(f), Time: l.Time(f)}

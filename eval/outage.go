@@ -159,7 +159,7 @@ func (m *machine) written(id FactID) circuit.Lit {
 		return f.lit // no other rule can derive it at a node that is down
 	}
 	if m.compact != nil { // no message reaches a node that is down
-		return constant(int(f.local) < m.compact.written[relation])
+		return constant(m.table(int(relation), m.now).find(m.row(id)) < m.compact.written[relation])
 	}
 	lits := m.lits[:0]
 	for i := f.firings; i != none; i = m.firings[i].next {

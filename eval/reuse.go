@@ -11,8 +11,8 @@ import (
 // tables that they write. Each such application remembers its latest arguments and result, and a round with the
 // same arguments takes over the result.
 //
-// Tables only grow, and a fact is created by appending to one table. So the last fact of a table
-// identifies all of its tuples, and comparing the arguments takes no time.
+// Tables only grow, and a fact is created as the last of one table. Wherever it has the same position, it has the
+// same predecessors. So the last fact of a table identifies all of its tuples, and comparing the arguments takes no time.
 
 // memo is the latest application of some rules.
 type memo struct {
@@ -49,17 +49,13 @@ func (m *machine) reuse(o *memo, time, epoch int, compute func()) {
 	key := m.memoKey(o, time, epoch)
 	m.tick(1 + len(key)/16)                                // comparing a version costs far less than a step of a join
 	if slices.Equal(key, o.key) && len(m.overflows) == 0 { // an overflow is reported in each round
-		for i, head := range o.heads {
-			m.table(head, time).borrow(o.result[i])
-		}
-		m.compact.spared += o.fired
+		m.restore(o, time)
 		return
 	}
-	o.key = append(o.key[:0], key...)
 	facts, unchanged := len(m.facts), true
 	fired := m.fired()
 	compute()
-	o.fired = m.fired() - fired
+	o.key, o.fired = append(o.key[:0], key...), m.fired()-fired
 	for i, head := range o.heads {
 		t := m.table(head, time)
 		switch {
@@ -76,6 +72,39 @@ func (m *machine) reuse(o *memo, time, epoch int, compute func()) {
 	}
 }
 
+// restore gives the heads of o their latest result.
+func (m *machine) restore(o *memo, time int) {
+	for i, head := range o.heads {
+		m.table(head, time).borrow(o.result[i])
+	}
+	m.compact.spared += o.fired
+}
+
+// grown returns the atom whose table has been extended, and its former size, if the arguments of the running
+// application differ from those of o in nothing else. Otherwise the atom is nil.
+func (m *machine) grown(o *memo) (atom *datalog.Atom, known int) {
+	key, changed := m.compact.key, none
+	for i := range o.key {
+		if key[i] != o.key[i] {
+			if changed != none {
+				return nil, 0
+			}
+			changed = i
+		}
+	}
+	read := changed - 1 - len(o.heads)
+	if read < 0 || read >= len(o.reads) || o.key[changed] == none {
+		return nil, 0
+	}
+	atom, old := o.reads[read], o.key[changed]
+	known = int(m.facts[old].local) + 1
+	t := m.tableFor(int(atom.Relation), atom.At)
+	if atom.At > 0 || t.n <= known || t.ids[known-1] != old {
+		return nil, 0
+	}
+	return atom, known
+}
+
 // memoKey returns the arguments of an application. They are valid until the next call.
 func (m *machine) memoKey(o *memo, time, epoch int) []FactID {
 	key := append(m.compact.key[:0], FactID(epoch))
@@ -84,6 +113,8 @@ func (m *machine) memoKey(o *memo, time, epoch int) []FactID {
 	}
 	for _, atom := range o.reads {
 		key = append(key, m.tableFor(int(atom.Relation), atom.At).version())
+	}
+	for _, atom := range o.reads {
 		if atom.At > 0 { // in its own round, the table can still grow
 			key = append(key, FactID(cmp.Compare(atom.At, m.now)))
 		}

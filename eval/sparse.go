@@ -11,7 +11,7 @@ func (l *Lineage) numbered(i int) *table {
 	return l.sparseTable(i)
 }
 
-// sparseTable creates a table on its first use. A finished run has used all, so its readers change nothing.
+// sparseTable creates a table on its first use. A finished run has used all.
 func (l *Lineage) sparseTable(i int) *table {
 	if l.sparse[i] == nil {
 		arity := l.program.Relations[i%len(l.program.Relations)].Arity()
@@ -21,13 +21,18 @@ func (l *Lineage) sparseTable(i int) *table {
 }
 
 // retire replaces the tables of a finished round by equal earlier ones. No fact refers to them, because a
-// table in which a fact was created has a version of its own.
+// table in which a fact was created has a version of its own. A table that was not passed on loses its hash tables,
+// which are most of its memory; a later lookup builds them again.
 func (m *machine) retire(time int) {
 	relations := len(m.program.Relations)
 	for relation := range relations {
 		i := time*relations + relation
 		version := m.sparse[i].version()
-		if before := m.table(relation, time-1); before.version() == version {
+		before := m.table(relation, time-1)
+		if version == none || !m.sparse[i].extends(before) {
+			before.slots, before.indexes = nil, nil
+		}
+		if before.version() == version {
 			m.sparse[i] = before
 		} else if first := m.table(relation, 0); first.version() == version { // usually empty
 			m.sparse[i] = first

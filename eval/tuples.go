@@ -11,7 +11,7 @@ const small = 8
 
 // tupleSet is a set of tuples of one arity, numbered in insertion order.
 //
-// Invariant: len(cols) == n·arity, and slots indexes every tuple once n > small. If the set shares its
+// Invariant: len(cols) == n·arity, and slots is nil or indexes every tuple once n > small. If the set shares its
 // memory with a longer one, slots and indexes also have the later tuples of that.
 type tupleSet struct {
 	arity int
@@ -41,6 +41,9 @@ func (s *tupleSet) probe(t []valueID) (i int, free, hash uint32) {
 			}
 		}
 		return -1, 0, 0
+	}
+	if s.slots == nil { // see [machine.retire]
+		s.rehash()
 	}
 	mask, hash := uint32(len(s.slots)-1), hashTuple(t)
 	for free = hash & mask; s.slots[free] != 0; free = (free + 1) & mask {
