@@ -3,15 +3,14 @@ package dedalus
 import (
 	"fmt"
 	"math/big"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
-	"molly/dedalus/internal/warn"
-
 	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/warn"
 	"molly/dedalus/syntax"
+	"molly/internal/base/lazy"
 )
 
 // This file expands ranges of nodes, and warns about names that were probably meant as several.
@@ -19,11 +18,11 @@ import (
 const codeNodeName = "node-name"
 
 var (
-	numberedRange = regexp.MustCompile(`^([^\s,]*?)(\d+) *\.\. *([^\s,]*?)(\d+)$`)
-	letterRange   = regexp.MustCompile(`^(?:[a-z]\.\.[a-z]|[A-Z]\.\.[A-Z])$`)
-	separators    = regexp.MustCompile(`[\s\p{Z},;|，、]+`)
-	otherRange    = regexp.MustCompile(`\.\.|…|[\[{(].*[\]})]|\*`)
-	dashedRange   = regexp.MustCompile(`^(\D+)\d+[-–:](\D+)\d+$`)
+	numberedRange = lazy.Regexp(`^([^\s,]*?)(\d+) *\.\. *([^\s,]*?)(\d+)$`)
+	letterRange   = lazy.Regexp(`^(?:[a-z]\.\.[a-z]|[A-Z]\.\.[A-Z])$`)
+	separators    = lazy.Regexp(`[\s\p{Z},;|，、]+`)
+	otherRange    = lazy.Regexp(`\.\.|…|[\[{(].*[\]})]|\*`)
+	dashedRange   = lazy.Regexp(`^(\D+)\d+[-–:](\D+)\d+$`)
 )
 
 // expandRanges replaces each range in a list, such as c1..c5, c1..5 or a..e, by its nodes.
@@ -36,13 +35,13 @@ func expandRanges(names []string) (nodes []string) {
 
 // nodesInRange returns the nodes of a range, or the name itself if it is not a valid range.
 func nodesInRange(name string) (nodes []string) {
-	if letterRange.MatchString(name) && name[0] <= name[3] {
+	if letterRange().MatchString(name) && name[0] <= name[3] {
 		for c := name[0]; c <= name[3]; c++ {
 			nodes = append(nodes, string(c))
 		}
 		return nodes
 	}
-	m := numberedRange.FindStringSubmatch(name)
+	m := numberedRange().FindStringSubmatch(name)
 	if m == nil || (m[3] != "" && m[3] != m[1]) {
 		return []string{name}
 	}
@@ -59,7 +58,7 @@ func nodesInRange(name string) (nodes []string) {
 
 // oversizedRange reports whether a name is a range of more nodes than a role can have.
 func oversizedRange(name string) bool {
-	m := numberedRange.FindStringSubmatch(name)
+	m := numberedRange().FindStringSubmatch(name)
 	if m == nil || (m[3] != "" && m[3] != m[1]) {
 		return false
 	}
@@ -70,8 +69,8 @@ func oversizedRange(name string) bool {
 
 // namesIn returns the words of a node name, if it has a separator.
 func namesIn(name string) []string {
-	words := slices.DeleteFunc(separators.Split(name, -1), func(w string) bool { return w == "" })
-	if !separators.MatchString(name) {
+	words := slices.DeleteFunc(separators().Split(name, -1), func(w string) bool { return w == "" })
+	if !separators().MatchString(name) {
 		return nil
 	}
 	return words
@@ -80,8 +79,8 @@ func namesIn(name string) []string {
 // severalNodes returns a hint if a name looks like a list or a range of nodes, and otherwise "".
 // list formats the list that was meant.
 func severalNodes(name string, list func([]string) string) string {
-	dashed := dashedRange.FindStringSubmatch(name)
-	if (otherRange.MatchString(name) && name != warn.EveryNode) || (dashed != nil && dashed[1] == dashed[2]) {
+	dashed := dashedRange().FindStringSubmatch(name)
+	if (otherRange().MatchString(name) && name != warn.EveryNode) || (dashed != nil && dashed[1] == dashed[2]) {
 		return fmt.Sprintf("write a range as `%s`: in ascending order, with at most %d nodes",
 			list([]string{"c1..c5"}), maxRoleNodes)
 	}
@@ -121,7 +120,7 @@ func (ld *loading) checkNodeNames(r *ast.Role, all []string) {
 			continue
 		}
 		ld.Warn(at, codeNodeName, fmt.Sprintf("%s is a single node of role %s", strconv.Quote(syntax.Brief(node)), r.Name), hint)
-		if words := namesIn(node); declared && len(words) > 0 && !otherRange.MatchString(node) {
+		if words := namesIn(node); declared && len(words) > 0 && !otherRange().MatchString(node) {
 			ld.Fix("list the nodes separately", at.Replace(declaredList(words)))
 		}
 	}

@@ -2,11 +2,11 @@ package failure
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"molly/internal/base/lazy"
 	"molly/internal/base/numeral"
 )
 
@@ -42,11 +42,11 @@ func (f Fault) interval() string {
 }
 
 // ruleNumber matches the start of a tuple's name, up to the number that tells a relation's rules apart.
-var ruleNumber = regexp.MustCompile(`^([^(]*)#\d+\(`)
+var ruleNumber = lazy.Regexp(`^([^(]*)#\d+\(`)
 
 // Label returns the name of an input or declared fault for prose. Unlike Node, which flags need, it
 // does not number the rule, as in wants#2("a").
-func (f Fault) Label() string { return ruleNumber.ReplaceAllString(f.Node, "$1(") }
+func (f Fault) Label() string { return ruleNumber().ReplaceAllString(f.Node, "$1(") }
 
 func describeInput(f Fault) string {
 	if f.IsChoice() {

@@ -87,16 +87,19 @@ func (t *tool) rootCommand() *cobra.Command {
 var quickCommands = map[string]func(*tool) *cobra.Command{
 	"check":             (*tool).checkCommand,
 	"check-certificate": (*tool).checkCertificateCommand,
+	"compile":           (*tool).compileCommand,
 	"count":             (*tool).countCommand,
 	"coverage":          (*tool).coverageCommand,
 	"draw":              (*tool).drawCommand,
 	"explain":           (*tool).explainCommand,
+	"fmt":               (*tool).fmtCommand,
 	"hazard":            (*tool).hazardCommand,
 	"lint":              (*tool).lintCommand,
 	"prove":             (*tool).proveCommand,
 	"run":               (*tool).runCommand,
 	"tolerance":         (*tool).toleranceCommand,
 	"verify":            (*tool).verifyCommand,
+	"version":           (*tool).versionCommand,
 }
 
 func (t *tool) addCommands(root *cobra.Command) {
@@ -109,9 +112,9 @@ func (t *tool) addCommands(root *cobra.Command) {
 		root.AddCommand(quickCommands[name](t))
 	}
 	root.AddCommand(
-		t.compileCommand(), t.reportCommand(), t.repairCommand(), t.sweepCommand(), t.reproCommand(), t.testCommand(),
-		t.newCommand(), t.watchCommand(), t.mcpCommand(), t.lspCommand(), t.fmtCommand(), t.playgroundCommand(),
-		t.protocolsCommand(), t.schemaCommand(), t.completionCommand(), t.versionCommand(), t.manCommand(),
+		t.reportCommand(), t.repairCommand(), t.sweepCommand(), t.reproCommand(), t.testCommand(),
+		t.newCommand(), t.watchCommand(), t.mcpCommand(), t.lspCommand(), t.playgroundCommand(),
+		t.protocolsCommand(), t.schemaCommand(), t.completionCommand(), t.manCommand(),
 	)
 	mergers := map[string]command.Merger{"live": livecmd.Merge, "test": mergeTests}
 	t.nodeCommands().WithMergers(mergers).Mount(root)

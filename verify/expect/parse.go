@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -173,11 +172,11 @@ func beforeArrow(text string, n int) int {
 }
 
 // tupleEnd matches the end of a fault that names a tuple or a message.
-var tupleEnd = regexp.MustCompile(`\)(\s*from\s*("[^"]*"|[^\s@]+))?@\d*(:\d+)?`)
+var tupleEnd = lazy.Regexp(`\)(\s*from\s*("[^"]*"|[^\s@]+))?@\d*(:\d+)?`)
 
 // inputWord returns the length of a leading word such as input=p("a", "b")@2, or else n.
 func inputWord(text string, n int) int {
-	if match := tupleEnd.FindStringIndex(text); match != nil {
+	if match := tupleEnd().FindStringIndex(text); match != nil {
 		return match[1]
 	}
 	return n

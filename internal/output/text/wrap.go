@@ -2,17 +2,18 @@ package text
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/jedib0t/go-pretty/v6/text"
+
+	"molly/internal/base/lazy"
 )
 
 // screenWidth limits the lines of a verdict without a counterexample, except those with a command.
 const screenWidth = 100
 
 // wordPattern matches a word. Quoted names, bounds and short tuples count as part of one word.
-var wordPattern = regexp.MustCompile(`(?:"[^"]{0,60}"|⟨[^⟩]{0,80}⟩|\([^()]{0,40}\)|\S)+`)
+var wordPattern = lazy.Regexp(`(?:"[^"]{0,60}"|⟨[^⟩]{0,80}⟩|\([^()]{0,40}\)|\S)+`)
 
 // columns returns the width of a text on a terminal.
 func columns(s string) int { return text.StringWidthWithoutEscSequences(s) }
@@ -40,7 +41,7 @@ func (p *printer) wrapf(prefix, format string, args ...any) {
 // a search for a phrase still finds it.
 func lineEnd(s string, width int) int {
 	end, strongest := len(s), 0
-	for i, word := range wordPattern.FindAllStringIndex(s, -1) {
+	for i, word := range wordPattern().FindAllStringIndex(s, -1) {
 		before, after := s[:word[1]], s[word[1]:]
 		if i > 0 && columns(before) > width {
 			break

@@ -3,12 +3,12 @@ package roles
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"molly/failure"
+	"molly/internal/base/lazy"
 )
 
 // This file shortens long lists of nodes for human-readable output. JSON has the full lists, also in
@@ -21,8 +21,8 @@ const (
 )
 
 var (
-	numbered = regexp.MustCompile(`^([\pL\d_-]*?)(\d+)$`)
-	lettered = regexp.MustCompile(`^[a-yA-Y]$`) // the letters that have a successor
+	numbered = lazy.Regexp(`^([\pL\d_-]*?)(\d+)$`)
+	lettered = lazy.Regexp(`^[a-yA-Y]$`) // the letters that have a successor
 )
 
 // List joins nodes with commas, and writes the consecutive ones of a long list as a range: c, r1..r9.
@@ -82,7 +82,7 @@ func Ranges(nodes []string) (list []string) {
 
 // follows reports whether a node comes directly after another in a range.
 func follows(node, previous string) bool {
-	if lettered.MatchString(previous) {
+	if lettered().MatchString(previous) {
 		return node == string(rune(previous[0]+1))
 	}
 	prefix, digits := splitNumber(previous)
@@ -92,7 +92,7 @@ func follows(node, previous string) bool {
 
 // splitNumber separates the number at the end of a plain name. Other names have no digits.
 func splitNumber(name string) (prefix, digits string) {
-	if m := numbered.FindStringSubmatch(name); m != nil {
+	if m := numbered().FindStringSubmatch(name); m != nil {
 		return m[1], m[2]
 	}
 	return name, ""
