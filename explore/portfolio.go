@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,7 +32,8 @@ func Explore(ctx context.Context, s *Space, o Options) (*Result, error) {
 	}
 	p.budget = firstProbe / p.scale
 	if s.byClasses(o) {
-		p.budget = firstClassesProbe / p.scale
+		// An event reaches at most one new state, so a long probe would ignore a small limit.
+		p.budget = max(p.budget, min(firstClassesProbe/p.scale, cmp.Or(o.States, DefaultStates)))
 	}
 	p.probe(ctx, s)
 	if p.decided && (!p.result.complete() || p.result.Method == ByClasses) {
