@@ -60,7 +60,7 @@ func (g *Graph) shallow(lines int, o TextOptions) string {
 	for deepest == 0 || o.Depth < deepest {
 		o.Depth++
 		next, fits := g.textWithin(lines, o)
-		if !fits || o.Depth > lines { // each level takes a line, so a text that still fits has ended
+		if !fits || next == text {
 			break
 		}
 		text = next

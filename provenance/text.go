@@ -26,6 +26,9 @@ func (g *Graph) textWithin(lines int, o TextOptions) (text string, fits bool) {
 	if draft.room < 0 {
 		return "", false
 	}
+	if len(draft.referred) == 0 {
+		return draft.out.String(), true
+	}
 	final := newTextWriter(g, o, lines, draft.referred)
 	final.roots()
 	return final.out.String(), true
