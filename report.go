@@ -98,9 +98,9 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	if o.Tolerance != nil {
 		table = &report.Tolerance{Table: o.Tolerance, Command: text.Tolerated{Subject: subject, Table: o.Tolerance}.Command}
 	}
-	var against func(failure.Scenario) (*Execution, string, error)
+	var against func(context.Context, failure.Scenario) (*Execution, string, error)
 	if o.Against != nil {
-		against = func(sc failure.Scenario) (*Execution, string, error) {
+		against = func(ctx context.Context, sc failure.Scenario) (*Execution, string, error) {
 			result, fixed, err := q.against(ctx, sc, o.Against, q.rerunWork())
 			if err != nil {
 				return nil, "", err

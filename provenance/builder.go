@@ -162,7 +162,7 @@ func compareFirings(l *eval.Lineage, x, y eval.FiringID) int {
 		return f.Rule - g.Rule
 	}
 	for i := range f.Premises { // same rule, so the lengths are equal
-		if c := datalog.CompareTuples(l.Args(f.Premises[i]), l.Args(g.Premises[i])); c != 0 {
+		if c := l.CompareArgs(f.Premises[i], g.Premises[i]); c != 0 {
 			return c
 		}
 	}

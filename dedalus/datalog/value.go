@@ -66,14 +66,16 @@ func (v Value) Compare(w Value) int {
 
 // String writes v as in a program: 42 or "text". The zero Value, which stands for
 // any value in a pattern, is _.
-func (v Value) String() string {
+func (v Value) String() string { return string(v.appendTo(make([]byte, 0, 64))) }
+
+func (v Value) appendTo(text []byte) []byte {
 	switch v.typ {
 	case Integer:
-		return strconv.FormatInt(v.number, 10)
+		return strconv.AppendInt(text, v.number, 10)
 	case Text:
-		return strconv.Quote(v.text)
+		return strconv.AppendQuote(text, v.text)
 	default:
-		return "_"
+		return append(text, '_')
 	}
 }
 
@@ -102,9 +104,12 @@ func FormatTuple(name string, args []Value) string {
 
 // FormatArgs writes v1, v2, …
 func FormatArgs(args []Value) string {
-	parts := make([]string, len(args))
+	text := make([]byte, 0, 128)
 	for i, v := range args {
-		parts[i] = v.String()
+		if i > 0 {
+			text = append(text, ", "...)
+		}
+		text = v.appendTo(text)
 	}
-	return strings.Join(parts, ", ")
+	return string(text)
 }

@@ -110,7 +110,7 @@ func boundColumns(pattern datalog.Fact) TupleAt {
 }
 
 func (h *History) compareFacts(a, b eval.FactID) int {
-	return datalog.CompareTuples(h.Run.Args(a), h.Run.Args(b))
+	return h.Run.CompareArgs(a, b)
 }
 
 // Has reports whether any fact matches a pattern.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/viz"
 	"molly/viz/internal/reach"
@@ -121,7 +122,7 @@ func (f *folder) joinSteps() {
 		if f.gone[i] || !step.Keeps || len(step.Children) != 1 {
 			continue
 		}
-		n := 1
+		n, titles := 1, []string{step.Title}
 		for {
 			goal := step.Children[0]
 			g := &f.Nodes[goal]
@@ -136,7 +137,7 @@ func (f *folder) joinSteps() {
 			f.gone[goal], f.gone[next] = true, true
 			f.held[i] = append(append(f.held[i], g.Time), f.held[next]...)
 			step.Children = below.Children
-			step.Title += "\n" + below.Title
+			titles = append(titles, below.Title)
 			step.Faults = union(step.Faults, g.Faults, below.Faults)
 			step.Cut, step.Late = step.Cut || below.Cut, step.Late || below.Late
 			n += max(1, f.repeated[next])
@@ -144,6 +145,7 @@ func (f *folder) joinSteps() {
 		}
 		if n > 1 {
 			f.repeated[i] = n
+			step.Title = strings.Join(titles, "\n")
 			step.Time = f.Nodes[step.Children[0]].Time
 		}
 	}

@@ -1,9 +1,9 @@
 package lineage
 
 import (
+	"encoding/binary"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"molly/internal/base/numeral"
@@ -14,11 +14,14 @@ import (
 // same rule, conclusion and premises. It drops the steps that then form self-loops, because the
 // times in the label already show the persistence.
 func (f *folder) joinRounds() {
-	r := &rounds{folder: f, parent: make([]int, len(f.Nodes)), class: make([]int, len(f.Nodes)), number: map[string]int{}}
+	r := &rounds{folder: f, parent: make([]int, len(f.Nodes)), class: make([]int, len(f.Nodes)), number: map[signature]int{}}
 	r.lap = make([]int, len(f.Nodes))
+	r.nested = map[signature]int{}
 	r.classify()
 	r.lap = r.laps()
-	r.classify()
+	if slices.ContainsFunc(r.lap, func(lap int) bool { return lap > 0 }) {
+		r.classify()
+	}
 	members := make([][]int, len(r.number))
 	for i := range f.Nodes {
 		if !f.gone[i] {
@@ -61,8 +64,29 @@ type rounds struct {
 	*folder
 	parent []int // of steps and leaves
 	class  []int
-	lap    []int          // see laps
-	number map[string]int // of the classes
+	lap    []int             // see laps
+	number map[signature]int // of the classes
+	nested map[signature]int // of the steps and leaves below a step
+}
+
+// signature is equal for the nodes of a class.
+type signature struct {
+	kind               viz.GraphKind
+	absent, cut, crash bool
+	alike              string
+	detail             string // the suffix of a goal, the label of a leaf, or the encoded premises of a step
+	number             int    // the lap of a goal, or the index of a node that resembles no other
+	above              int    // the class of the parent of a step or leaf
+}
+
+// numberOf numbers signatures in order of first use.
+func numberOf(known map[signature]int, s signature) int {
+	n, found := known[s]
+	if !found {
+		n = len(known)
+		known[s] = n
+	}
+	return n
 }
 
 func (r *rounds) classify() {
@@ -95,43 +119,47 @@ func (r *rounds) classOf(i int) int {
 	}
 	key := r.signature(i)
 	if r.Nodes[i].Kind != viz.Goal {
-		above := -1
+		key.above = -1
 		if r.parent[i] >= 0 {
-			above = r.classOf(r.parent[i])
+			key.above = r.classOf(r.parent[i])
 		}
-		key = fmt.Sprintf("%d %s", above, key)
 	}
-	c, known := r.number[key]
-	if !known {
-		c = len(r.number)
-		r.number[key] = c
-	}
-	r.class[i] = c
-	return c
+	r.class[i] = numberOf(r.number, key)
+	return r.class[i]
 }
 
-func (r *rounds) signature(i int) string {
+func (r *rounds) signature(i int) signature {
 	n := &r.Nodes[i]
-	if n.Alike == "" && n.Kind != viz.Leaf {
-		return fmt.Sprintf("#%d", i)
+	s := signature{kind: n.Kind, absent: n.Absent, cut: n.Cut, crash: n.Crash, alike: n.Alike}
+	switch {
+	case n.Kind == viz.Leaf:
+		s.detail = n.Label
+	case n.Alike == "":
+		s.number = i
+	case n.Kind == viz.Goal:
+		s.detail, s.number = n.Suffix, r.lap[i]
+	default:
+		s.detail = r.encodePremises(n)
 	}
-	key := fmt.Sprintf("%d %v %v %v %q", n.Kind, n.Absent, n.Cut, n.Crash, n.Alike)
-	if n.Kind == viz.Goal {
-		return key + n.Suffix + strconv.Itoa(r.lap[i])
-	}
-	if n.Kind == viz.Leaf {
-		return key + n.Label
-	}
-	var below []string
-	for _, c := range n.Children {
+	return s
+}
+
+// encodePremises returns a key for the set of a step's children.
+func (r *rounds) encodePremises(step *viz.GraphNode) string {
+	below := make([]int, 0, 8)
+	for _, c := range step.Children {
 		if r.Nodes[c].Kind == viz.Goal {
-			below = append(below, strconv.Itoa(r.classOf(c)))
+			below = append(below, r.classOf(c))
 		} else {
-			below = append(below, "("+r.signature(c)+")")
+			below = append(below, -1-numberOf(r.nested, r.signature(c)))
 		}
 	}
 	slices.Sort(below)
-	return key + " " + strings.Join(slices.Compact(below), " ")
+	key := make([]byte, 0, 32)
+	for _, n := range slices.Compact(below) {
+		key = binary.AppendVarint(key, int64(n))
+	}
+	return string(key)
 }
 
 // maxTitles limits the titles of a merged box.
@@ -140,6 +168,7 @@ const maxTitles = 8
 // join merges some nodes into the first of them.
 func (f *folder) join(list []int) {
 	n := &f.Nodes[list[0]]
+	n.Children = slices.Clip(n.Children) // the caller's graph has the same memory
 	var titles []string
 	for _, i := range list {
 		m := &f.Nodes[i]
@@ -154,7 +183,7 @@ func (f *folder) join(list []int) {
 		n.Keeps = n.Keeps && m.Keeps
 		n.Faults = union(n.Faults, m.Faults)
 		if i != list[0] {
-			n.Children = append(slices.Clip(n.Children), m.Children...)
+			n.Children = append(n.Children, m.Children...)
 		}
 	}
 	slices.Sort(f.times[list[0]])

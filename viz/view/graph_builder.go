@@ -1,8 +1,8 @@
 package view
 
 import (
-	"fmt"
 	"slices"
+	"strconv"
 
 	"molly/dedalus/datalog"
 	"molly/eval"
@@ -19,10 +19,12 @@ type graphBuilder struct {
 	out    viz.Graph
 	number map[provenance.NodeID]int
 	source []provenance.NodeID // by node of out
+	titles map[int]string      // by rule
 }
 
 func (w words) newGraphBuilder(title string, run *eval.Run, graph *provenance.Graph) *graphBuilder {
-	f := &graphBuilder{words: w, nodes: run.Nodes(), graph: graph, number: map[provenance.NodeID]int{}}
+	f := &graphBuilder{words: w, nodes: run.Nodes(), graph: graph, number: map[provenance.NodeID]int{}, titles: map[int]string{}}
+	f.out.Nodes = make([]viz.GraphNode, 0, len(graph.Nodes))
 	f.out.Title, f.out.Places = title, f.nodes
 	return f
 }
@@ -40,7 +42,7 @@ func (f *graphBuilder) label(n *viz.GraphNode, fact datalog.Fact) {
 		n.Suffix = " " + predicate
 	}
 	if fact.Time != 0 {
-		n.Label = fmt.Sprintf("%s@%d%s", subject, fact.Time, n.Suffix)
+		n.Label = subject + "@" + strconv.Itoa(fact.Time) + n.Suffix
 	}
 	n.Title = n.Label
 }

@@ -3,7 +3,6 @@ package view
 import (
 	"slices"
 
-	"molly/provenance"
 	"molly/viz"
 	"molly/viz/internal/reach"
 )
@@ -36,8 +35,7 @@ func (f *graphBuilder) prune() {
 func (f *graphBuilder) keepReachable() {
 	number := make([]int, len(f.out.Nodes))
 	reached := reach.From(len(number), f.out.Roots, func(i int) []int { return f.out.Nodes[i].Children })
-	var nodes []viz.GraphNode
-	var source []provenance.NodeID
+	nodes, source := f.out.Nodes[:0], f.source[:0]
 	for i, n := range f.out.Nodes {
 		if reached[i] {
 			nodes, source = append(nodes, n), append(source, f.source[i])

@@ -3,6 +3,7 @@ package view
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"molly/dedalus/datalog"
@@ -70,14 +71,14 @@ func (f *graphBuilder) step(parent int, goal, id provenance.NodeID, lacking bool
 	rule := f.graph.Program.Rule(n.Rule)
 	absent := n.Kind == provenance.Blocked || n.Kind == provenance.Regrouped
 	head := f.relation(rule.Head.Relation)
-	node := viz.GraphNode{
-		Kind: viz.Rule, Label: f.name(head), Relation: head, Time: n.Time, Absent: absent,
-		Title: strings.TrimSpace(f.graph.Program.SourceRule(rule) + "  " + rule.Pos.Short()),
+	if f.titles[n.Rule] == "" {
+		f.titles[n.Rule] = strings.TrimSpace(f.graph.Program.SourceRule(rule) + "  " + rule.Pos.Short())
 	}
+	node := viz.GraphNode{Kind: viz.Rule, Label: f.name(head), Relation: head, Time: n.Time, Absent: absent, Title: f.titles[n.Rule]}
 	if at, ok := f.location(rule, n.Vars); ok {
 		node.Place = at
 	}
-	node.Alike = fmt.Sprintf("%d %s", n.Rule, node.Place)
+	node.Alike = strconv.Itoa(n.Rule) + " " + node.Place
 	switch rule.Timing {
 	case datalog.Inductive:
 		node.Label += "@next"

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"sync"
 
 	"molly/dedalus/datalog"
 	"molly/failure"
@@ -18,13 +19,9 @@ import (
 // Fill writes the directory for a search and calls [Writer.Close]. On failure it calls
 // [Writer.Abandon]. runs come from a [sample.Log].
 func (w *Writer) Fill(ctx context.Context, s sample.Source, runs []sample.Run, o sample.Options) (sample.Result, error) {
-	written, err := sample.Write(ctx, runs, o, w.Bytes, func(run sample.Run) error {
-		x, err := execution(ctx, s, run.Scenario)
-		if err != nil {
-			return err
-		}
-		return w.Add(x)
-	})
+	s = s.Locked(new(sync.Mutex))
+	prepare := func(ctx context.Context, run sample.Run) (Execution, error) { return execution(ctx, s, run.Scenario) }
+	written, err := sample.Write(ctx, runs, o, w.Bytes, prepare, w.Add)
 	if err == nil {
 		err = w.Close()
 	}

@@ -70,7 +70,7 @@ type ruleData struct {
 	Firings []int `json:"firings"`
 }
 
-func (s *shared) rules(list []Firing) []ruleData {
+func (s *shared) rules(list []Firing, omitted map[int]int) []ruleData {
 	byRule := map[int][]Firing{}
 	for _, f := range list {
 		byRule[f.Rule] = append(byRule[f.Rule], f)
@@ -85,7 +85,7 @@ func (s *shared) rules(list []Firing) []ruleData {
 		for i := range numbers {
 			numbers[i] = s.firing(&firings[i])
 		}
-		rules = append(rules, ruleData{rule, len(firings), ranges(numbers)})
+		rules = append(rules, ruleData{rule, len(firings) + omitted[rule], ranges(numbers)})
 	}
 	return rules
 }

@@ -1,10 +1,12 @@
 package report
 
 import (
+	"context"
 	"fmt"
 	"strings"
 
 	"molly/dedalus/datalog"
+	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide/conclusion"
 	"molly/internal/explain/cause"
@@ -16,8 +18,8 @@ import (
 )
 
 // execution computes the page's data for a run.
-func (f *filler) execution(run sample.Run) (x Execution, err error) {
-	judged, err := f.Run(f.ctx, run.Scenario)
+func (f *filler) execution(ctx context.Context, run sample.Run) (x Execution, err error) {
+	judged, err := f.Run(ctx, run.Scenario)
 	if err != nil {
 		return x, err
 	}
@@ -28,13 +30,13 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 		Name: "failure-free", Short: view.ShortName(run.Scenario), Kind: Good, Tried: []string{"no faults"}, Command: f.Replay(run.Scenario),
 		Tables: tables(judged.Run),
 	}
-	if x.Firings, err = firings(f.ctx, judged.Run); err != nil {
+	if x.Firings, x.Omitted, err = firings(ctx, judged.Run); err != nil {
 		return x, err
 	}
 	if len(run.Scenario) > 0 {
 		x.Name, x.Tried = run.Scenario.String(), run.Scenario.Summary()
 	}
-	graph, err := view.OutcomeWith(f.ctx, judged, f.Space, f.RerunWork, f.Stated.Cause)
+	graph, err := view.OutcomeWith(ctx, judged, f.Space, f.RerunWork, f.Stated.Cause)
 	if err != nil {
 		return x, err
 	}
@@ -44,11 +46,11 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 		x.Kind = Bad
 		subject, comparison := view.Subject{Run: judged, Edits: f.Labels, RerunWork: f.RerunWork}, ""
 		if f.Against != nil {
-			if subject.Fixed, comparison, err = f.Against(run.Scenario); err != nil {
+			if subject.Fixed, comparison, err = f.against(ctx, run.Scenario); err != nil {
 				return x, err
 			}
 		}
-		if x.Explanation, err = subject.Explain(f.ctx, graph); err != nil {
+		if x.Explanation, err = subject.Explain(ctx, graph); err != nil {
 			return x, err
 		}
 		x.Lineage.Whole = view.Lineage(title, judged.Run, graph.Graph)
@@ -56,26 +58,28 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 		if comparison != "" {
 			x.Taught = append(x.Taught, strings.TrimSpace(comparison))
 		}
-		if err := f.lost(judged, &x); err != nil {
+		if err := f.lost(ctx, judged, &x); err != nil {
 			return x, err
 		}
 	} else {
 		subject := view.Subject{Run: judged, Edits: f.Labels}
-		subject.Conclusion, err = conclusion.Of(f.ctx, conclusion.Search{
+		subject.Conclusion, err = conclusion.Of(ctx, conclusion.Search{
 			Program: judged.Run.Program(), Outcomes: f.Outcomes, Verdict: f.Verdict, Answer: f.Choice, Run: f.Run,
 		})
 		if err != nil {
 			return x, err
 		}
-		if x.Explanation.Lineage, err = subject.GoodOutcome(f.ctx); err != nil {
+		if x.Explanation.Lineage, err = subject.GoodOutcome(ctx); err != nil {
 			return x, err
 		}
 		if claims := view.Claims(judged.Run); claims != nil { // the whole graph expands the same goal
-			if graph, err = cause.WithoutCause(provenance.Explain(f.ctx, judged.Run, nil, claims...)); err != nil {
+			if graph, err = cause.WithoutCause(provenance.Explain(ctx, judged.Run, nil, claims...)); err != nil {
 				return x, err
 			}
 		}
-		if graph != nil {
+		if graph != nil && x.Explanation.Lineage != nil {
+			x.Lineage.Whole = view.Lineage(title, judged.Run, graph.Graph)
+		} else if graph != nil {
 			x.Lineage.Shown, x.Lineage.Whole = view.LineageWithin(Boxes, title, judged.Run, graph.Graph)
 		}
 		x.Taught = []string{"The invariant holds in this execution."}
@@ -87,9 +91,21 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 		x.Taught = append(x.Taught, fmt.Sprintf("Represents %d counterexamples, up to renaming of symmetric nodes.", run.Finding.Alike))
 	}
 	if run.Lesson != nil {
-		x.Taught = append(x.Taught, "Remaining candidates must satisfy: "+verify.ShortenFormula(run.Lesson()))
+		x.Taught = append(x.Taught, "Remaining candidates must satisfy: "+verify.ShortenFormula(f.lesson(run)))
 	}
 	return x, nil
+}
+
+func (f *filler) against(ctx context.Context, sc failure.Scenario) (*verify.Judged, string, error) {
+	f.lock.Lock()
+	defer f.lock.Unlock()
+	return f.Against(ctx, sc)
+}
+
+func (f *filler) lesson(run sample.Run) string {
+	f.lock.Lock()
+	defer f.lock.Unlock()
+	return run.Lesson()
 }
 
 // maxViolations limits the violations that are explained for one execution.
@@ -114,7 +130,7 @@ func violations(p *datalog.Program, list []verify.Violation, conflict string) []
 // lost adds the failure-free lineage of the violated tuples, marked with the parts that the
 // violating run loses, and the failure-free trace for comparison. If the failure-free run lacks
 // those tuples too, it adds nothing, except the trace for a violation of never.
-func (f *filler) lost(judged *verify.Judged, x *Execution) error {
+func (f *filler) lost(ctx context.Context, judged *verify.Judged, x *Execution) error {
 	var goals []provenance.Goal
 	for _, v := range judged.Violated {
 		if g := v.Goal(); v.Since == 0 && len(g.Matches(f.free.Run)) > 0 {
@@ -126,7 +142,7 @@ func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 	}
 	if len(goals) == 0 {
 		if last := judged.Violated[len(judged.Violated)-1]; last.Relation == judged.Run.Program().Never || last.Since > 0 {
-			graph, err := view.Before(f.ctx, f.free, judged, f.Space)
+			graph, err := view.Before(ctx, f.free, judged, f.Space)
 			if err != nil {
 				return err
 			}
@@ -135,11 +151,11 @@ func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 		}
 		return nil
 	}
-	space, err := f.Space(f.ctx)
+	space, err := f.Space(ctx)
 	if err != nil {
 		return err
 	}
-	graph, err := cause.WithoutCause(provenance.Explain(f.ctx, f.free.Run, space, goals...))
+	graph, err := cause.WithoutCause(provenance.Explain(ctx, f.free.Run, space, goals...))
 	if err != nil {
 		return err
 	}

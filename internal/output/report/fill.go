@@ -11,16 +11,18 @@ import (
 // Fill writes the page for a search: it adds the executions and calls [Writer.Close]. On failure it
 // calls [Writer.Abandon]. runs come from a [sample.Log] and begin with the failure-free run.
 func (w *Writer) Fill(ctx context.Context, s Search, runs []sample.Run, o sample.Options) (sample.Result, error) {
-	f := &filler{Search: s, ctx: ctx}
+	f := &filler{Search: s}
+	f.Source = s.Locked(&f.lock)
 	names := shortNames(sample.Choose(runs, o.Limit))
-	written, err := sample.Write(ctx, runs, o, w.Bytes, func(run sample.Run) error {
-		x, err := f.execution(run)
+	prepare := func(ctx context.Context, run sample.Run) (Drawing, error) {
+		x, err := f.execution(ctx, run)
 		if err != nil {
-			return err
+			return Drawing{}, err
 		}
 		x.Short = names[run.Scenario.String()]
-		return w.Add(x)
-	})
+		return w.Draw(x), nil
+	}
+	written, err := sample.Write(ctx, runs, o, w.Bytes, prepare, w.Add)
 	if err == nil {
 		err = w.Close(f.head(written))
 	}

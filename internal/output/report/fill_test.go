@@ -124,17 +124,17 @@ never(N) :- got(N), closed(N);
 	if err != nil {
 		t.Fatal(err)
 	}
-	f := &filler{ctx: t.Context(), Search: Search{
+	f := &filler{Search: Search{
 		Source: sample.Source{Name: "late", Run: w.Judge, Space: w.Space}, Program: p, Verdict: v,
 		Replay: func(failure.Scenario) string { return "" },
 	}}
 	if got := f.invariant(); !slices.Equal(got, []string{"never must be empty at every time", "never(N) :- got(N), closed(N);"}) {
 		t.Errorf("%q", got)
 	}
-	if _, err := f.execution(sample.Run{}); err != nil {
+	if _, err := f.execution(t.Context(), sample.Run{}); err != nil {
 		t.Fatal(err)
 	}
-	x, err := f.execution(sample.Run{Scenario: failure.NewScenario(failure.LateBy("a", "b", 1, 1), failure.LateBy("a", "b", 2, 3), failure.Choose(`hurry("a")`, 1, 2))})
+	x, err := f.execution(t.Context(), sample.Run{Scenario: failure.NewScenario(failure.LateBy("a", "b", 1, 1), failure.LateBy("a", "b", 2, 3), failure.Choose(`hurry("a")`, 1, 2))})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,8 +150,8 @@ never(N) :- got(N), closed(N);
 // The report shows what ldfi learned from each execution.
 func TestFillLessons(t *testing.T) {
 	s, runs := searched(t, verify.LDFI, 20)
-	f := &filler{Search: s, ctx: t.Context()}
-	x, err := f.execution(runs[0])
+	f := &filler{Search: s}
+	x, err := f.execution(t.Context(), runs[0])
 	if err != nil || len(x.Taught) != 2 || !strings.HasPrefix(x.Taught[1], "Remaining candidates must satisfy: ") || !strings.Contains(x.Taught[1], "O(a,b,1)") {
 		t.Errorf("%q, %v", x.Taught, err)
 	}

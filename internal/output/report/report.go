@@ -93,6 +93,7 @@ type Execution struct {
 	Explanation view.Explanation
 	Tables      []Table
 	Firings     []Firing
+	Omitted     map[int]int // by rule: the number of its later firings, which Firings lacks
 }
 
 // Lineage holds the graph that is shown initially and the whole graph. Both are empty if there is

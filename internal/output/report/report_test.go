@@ -42,7 +42,7 @@ func TestOddNames(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 2 {
-		if err := w.Add(oddExecution()); err != nil {
+		if err := w.Add(w.Draw(oddExecution())); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -212,7 +212,7 @@ func TestFolder(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		if err := w.Add(Execution{Trace: viz.Trace{Nodes: []string{"a"}, First: 1, Last: 1}}); err != nil {
+		if err := w.Add(w.Draw(Execution{Trace: viz.Trace{Nodes: []string{"a"}, First: 1, Last: 1}})); err != nil {
 			return err
 		}
 		if _, err := os.Stat(filepath.Join(path, "data/5.js")); err == nil {

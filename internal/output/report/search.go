@@ -2,6 +2,7 @@ package report
 
 import (
 	"context"
+	"sync"
 
 	"molly/dedalus"
 	"molly/failure"
@@ -34,7 +35,7 @@ type Search struct {
 	Tolerance *Tolerance
 	// Against, if set, replays a counterexample on a fixed spec. It returns that run, or nil if it has
 	// no deciding step, and a description of the result.
-	Against func(failure.Scenario) (*verify.Judged, string, error)
+	Against func(context.Context, failure.Scenario) (*verify.Judged, string, error)
 	// Command is the command line that repeats the search. Replay returns the command line that
 	// runs one scenario.
 	Command string
@@ -44,6 +45,6 @@ type Search struct {
 // filler converts a search to the content of a page.
 type filler struct {
 	Search
-	ctx  context.Context
+	lock sync.Mutex     // held during the calls into the search
 	free *verify.Judged // the failure-free run
 }

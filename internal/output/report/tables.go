@@ -31,18 +31,25 @@ func tables(run *eval.Run) []Table {
 	return list
 }
 
-// firings lists a run's firings, and its messages that are lost or arrive after EOT. The error is
-// the context's.
-func firings(ctx context.Context, run *eval.Run) ([]Firing, error) {
-	var list []Firing
+// firings lists a run's firings, and its messages that are lost or arrive after EOT. It only counts, by rule,
+// the firings that are too late for the page to show. The error is the context's.
+func firings(ctx context.Context, run *eval.Run) (list []Firing, omitted map[int]int, err error) {
+	omitted = map[int]int{}
+	listed, latest := make([]int, len(run.Program().Rules)), make([]int, len(run.Program().Rules))
 	for id := range eval.FiringID(run.Firings()) {
 		if ctx.Err() != nil {
-			return nil, context.Cause(ctx)
+			return nil, nil, context.Cause(ctx)
 		}
 		f := run.Firing(id)
 		if f.Head < 0 || f.Rule >= len(run.Program().Rules) {
 			continue // an aggregate binding, or the implicit rule for stable storage
 		}
+		if listed[f.Rule] >= maxFirings && f.Time > latest[f.Rule] {
+			omitted[f.Rule]++
+			continue
+		}
+		listed[f.Rule]++
+		latest[f.Rule] = max(latest[f.Rule], f.Time)
 		list = append(list, Firing{Rule: f.Rule, Time: f.Time, Head: factAt(run, f.Head), Premises: factsAt(run, f.Premises)})
 	}
 	for t := 1; t <= run.EOT(); t++ {
@@ -72,7 +79,7 @@ func firings(ctx context.Context, run *eval.Run) ([]Firing, error) {
 			list = append(list, Firing{Rule: m.Rule, Time: m.Sent, Lost: d.Lost, Head: head})
 		}
 	}
-	return list, nil
+	return list, omitted, nil
 }
 
 // factAt is a tuple with its time. A tuple of a helper relation is described in the source's terms.

@@ -31,7 +31,7 @@ const unfolded = 800
 type Writer struct {
 	folder *atomicfile.Folder
 	listed []entry
-	first  viz.Trace
+	first  *viz.Trace // nil until an execution is added
 	shared shared
 }
 
@@ -58,89 +58,104 @@ func (w *Writer) Bytes() int { return w.folder.Bytes() + w.shared.bytes() }
 // Abandon deletes the unfinished page.
 func (w *Writer) Abandon() { w.folder.Remove() }
 
-// Add adds an execution. Later executions are compared with the first.
-func (w *Writer) Add(e Execution) error {
+// Drawing is an execution with its diagrams laid out.
+type Drawing struct {
+	Execution
+	pictures []picture
+}
+
+// picture is a diagram under a tab. Its data lacks the file names, which depend on the execution's number.
+type picture struct {
+	pictureData
+	name         string
+	shown, whole *scene.Scene // whole may be nil
+}
+
+// Draw lays out the diagrams of an execution. Later executions are compared with the first. Once that has been
+// added, Draw is safe for concurrent use.
+func (w *Writer) Draw(e Execution) Drawing {
+	d := Drawing{Execution: e}
+	if x := e.Explanation; x.Diagram != nil {
+		d.add("diagram", "run", x.Diagram)
+	} else {
+		d.add("diagram", "run", lamport.Draw(thinned(e.Trace, nil), lamport.Options{}))
+	}
+	if x := e.Explanation; x.Lineage != nil {
+		d.add("lineage", "lineage", x.Lineage)
+		d.expandable(e.Lineage.Whole)
+	} else {
+		d.lineage("lineage", "lineage", e.Lineage)
+	}
+	if w.first != nil {
+		before := e.Before
+		if len(before.Nodes) == 0 {
+			before = *w.first
+		}
+		d.add("difference", "difference", lamport.Compare(thinned(before, &e.Trace), thinned(e.Trace, &before), lamport.Options{}))
+	}
+	d.lineage("lost lineage", "lost", e.Lost)
+	return d
+}
+
+// add adds a picture under a new tab.
+func (d *Drawing) add(tab, name string, s *scene.Scene) {
+	d.pictures = append(d.pictures, picture{pictureData: pictureData{Tab: tab}, name: name, shown: s})
+}
+
+// lineage adds a lineage diagram, if there is one, and an expanded version if it is folded.
+func (d *Drawing) lineage(tab, name string, l Lineage) {
+	boxes := len(l.Whole.Nodes)
+	if boxes == 0 {
+		return
+	}
+	d.add(tab, name, lineage.Draw(l.Shown, lineage.Options{Fold: Boxes, Of: boxes}))
+	if boxes > Boxes {
+		d.expandable(l.Whole)
+	}
+}
+
+// expandable adds the whole lineage graph behind the last picture.
+func (d *Drawing) expandable(whole viz.Graph) {
+	last := &d.pictures[len(d.pictures)-1]
+	last.Boxes = len(whole.Nodes)
+	if last.Boxes > unfolded {
+		last.Most = unfolded
+	}
+	last.whole = lineage.Draw(whole, lineage.Options{Fold: unfolded})
+}
+
+// Add writes the next execution.
+func (w *Writer) Add(e Drawing) error {
 	number := len(w.listed)
 	short := cmp.Or(e.Short, e.Name)
 	if number > 0 {
 		short = fmt.Sprintf("#%d: %s", number, short)
+	} else {
+		w.first = new(e.Trace)
 	}
 	w.listed = append(w.listed, entry{e.Name, short, e.Kind, len(e.Trace.Messages) == 0})
 	d := executionData{
 		Short: short, Cause: e.Explanation.Cause, Nodes: e.Trace.Nodes,
 		Name: e.Name, Kind: e.Kind, Tried: e.Tried, Taught: e.Taught, Command: e.Command,
-		First: e.Trace.First, Last: e.Trace.Last, Tables: w.shared.tables(e.Tables), Rules: w.shared.rules(e.Firings),
+		First: e.Trace.First, Last: e.Trace.Last, Tables: w.shared.tables(e.Tables), Rules: w.shared.rules(e.Firings, e.Omitted),
 	}
-	p := &pictures{writer: w, number: number}
-	if x := e.Explanation; x.Diagram != nil {
-		p.add("diagram", "run", x.Diagram)
-	} else {
-		p.add("diagram", "run", lamport.Draw(thinned(e.Trace, nil), lamport.Options{}))
-	}
-	if x := e.Explanation; x.Lineage != nil {
-		p.add("lineage", "lineage", x.Lineage)
-		p.expandable("lineage", e.Lineage.Whole)
-	} else {
-		p.lineage("lineage", "lineage", e.Lineage)
-	}
-	if number == 0 {
-		w.first = e.Trace
-	} else {
-		before := e.Before
-		if len(before.Nodes) == 0 {
-			before = w.first
+	for _, p := range e.pictures {
+		p.Name = fmt.Sprintf("%d-%s", number, p.name)
+		err := w.picture(p.Name, p.shown)
+		if err == nil && p.whole != nil {
+			p.Whole = p.Name + "-whole"
+			err = w.picture(p.Whole, p.whole)
 		}
-		p.add("difference", "difference", lamport.Compare(thinned(before, &e.Trace), thinned(e.Trace, &before), lamport.Options{}))
+		if err != nil {
+			return err
+		}
+		d.Pictures = append(d.Pictures, p.pictureData)
 	}
-	p.lineage("lost lineage", "lost", e.Lost)
-	if p.err != nil {
-		return p.err
-	}
-	d.Pictures = p.list
 	return w.script(fmt.Sprintf("data/%d.js", number), "execution", number, d)
 }
 
-// pictures writes the pictures of an execution.
-type pictures struct {
-	writer *Writer
-	number int
-	list   []pictureData
-	err    error
-}
-
-// add writes a picture under a new tab.
-func (p *pictures) add(tab, name string, s *scene.Scene) {
-	p.list = append(p.list, pictureData{Tab: tab, Name: p.write(name, s)})
-}
-
-// lineage adds a lineage diagram, if there is one, and an expanded version if it is folded.
-func (p *pictures) lineage(tab, name string, l Lineage) {
-	boxes := len(l.Whole.Nodes)
-	if boxes == 0 {
-		return
-	}
-	p.add(tab, name, lineage.Draw(l.Shown, lineage.Options{Fold: Boxes, Of: boxes}))
-	if boxes > Boxes {
-		p.expandable(name, l.Whole)
-	}
-}
-
-// expandable adds the whole lineage graph behind the last picture.
-func (p *pictures) expandable(name string, whole viz.Graph) {
-	last := &p.list[len(p.list)-1]
-	last.Boxes = len(whole.Nodes)
-	if last.Boxes > unfolded {
-		last.Most = unfolded
-	}
-	last.Whole = p.write(name+"-whole", lineage.Draw(whole, lineage.Options{Fold: unfolded}))
-}
-
-func (p *pictures) write(name string, s *scene.Scene) string {
-	name = fmt.Sprintf("%d-%s", p.number, name)
-	if p.err == nil {
-		p.err = p.writer.script("pictures/"+name+".js", "picture", name, p.writer.shared.picture(s))
-	}
-	return name
+func (w *Writer) picture(name string, s *scene.Scene) error {
+	return w.script("pictures/"+name+".js", "picture", name, w.shared.picture(s))
 }
 
 // script writes a JavaScript file with one call that passes named data to the page.

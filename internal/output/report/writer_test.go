@@ -64,7 +64,7 @@ func TestPicturesOfExecutions(t *testing.T) {
 		{Name: "second", Trace: trace, Lineage: lineageOf(Boxes + 5), Lost: lineageOf(4)},
 		{Name: "third", Trace: trace, Before: trace, Lost: lineageOf(Boxes + 1)},
 	} {
-		if err := w.Add(e); err != nil {
+		if err := w.Add(w.Draw(e)); err != nil {
 			t.Fatal(err)
 		}
 		if w.Bytes() <= before || w.Bytes() != w.folder.Bytes()+w.shared.bytes() || w.shared.bytes() <= 0 {

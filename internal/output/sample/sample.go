@@ -1,8 +1,8 @@
-// Package sample selects the executions of a search to show, and writes them one by one.
+// Package sample selects the executions of a search to show, and writes them in order.
 //
 //	Log      records what a search runs
 //	Choose   keeps the executions that differ most: a farthest-first traversal (Gonzalez 1985)
-//	Write    writes them, within size and time limits
+//	Write    prepares them in parallel and writes them, within size and time limits
 package sample
 
 import (

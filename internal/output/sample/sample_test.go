@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -72,7 +73,7 @@ func TestLarge(t *testing.T) {
 			said += fmt.Sprintf("about %d MB, for %d executions", (bytes+500_000)/1_000_000, executions)
 		}}
 		bytes := 0
-		got, err := Write(t.Context(), make([]Run, 50), o, func() int { return bytes }, func(Run) error {
+		got, err := Write(t.Context(), make([]Run, 50), o, func() int { return bytes }, unchanged, func(Run) error {
 			if bytes == 0 {
 				bytes = 2_000_000 // shared by all executions
 				return nil
@@ -92,6 +93,34 @@ func TestLarge(t *testing.T) {
 	}
 }
 
+func unchanged(_ context.Context, r Run) (Run, error) { return r, nil }
+
+// A later run that is ready sooner waits for its turn.
+func TestWriteKeepsTheOrder(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2))
+	var runs, added []Run
+	for time := range 4 {
+		runs = append(runs, Run{Scenario: failure.Scenario{failure.CrashAt("a", time)}})
+	}
+	overtaken := make(chan struct{})
+	prepare := func(_ context.Context, r Run) (Run, error) {
+		switch r.Scenario[0].Time {
+		case 1:
+			<-overtaken
+		case 2:
+			close(overtaken)
+		}
+		return r, nil
+	}
+	_, err := Write(t.Context(), runs, Options{Limit: len(runs)}, func() int { return 0 }, prepare, func(r Run) error {
+		added = append(added, r)
+		return nil
+	})
+	if err != nil || scenariosOf(added) != scenariosOf(runs) {
+		t.Errorf("added %s; error %v", scenariosOf(added), err)
+	}
+}
+
 // A timeout keeps the executions written so far, but an interrupt keeps none.
 func TestCut(t *testing.T) {
 	for _, c := range []struct {
@@ -106,7 +135,7 @@ func TestCut(t *testing.T) {
 	} {
 		ctx, end := context.WithCancelCause(t.Context())
 		n := 0
-		got, err := Write(ctx, make([]Run, 5), Options{Limit: 5}, func() int { return 0 }, func(Run) error {
+		got, err := Write(ctx, make([]Run, 5), Options{Limit: 5}, func() int { return 0 }, unchanged, func(Run) error {
 			if n == c.after {
 				end(c.cause)
 			}
@@ -119,7 +148,7 @@ func TestCut(t *testing.T) {
 		end(nil)
 	}
 	wrong := errors.New("wrong")
-	if _, err := Write(t.Context(), make([]Run, 2), Options{Limit: 2}, func() int { return 0 }, func(Run) error { return wrong }); err != wrong {
+	if _, err := Write(t.Context(), make([]Run, 2), Options{Limit: 2}, func() int { return 0 }, unchanged, func(Run) error { return wrong }); err != wrong {
 		t.Errorf("%v", err)
 	}
 }

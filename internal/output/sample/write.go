@@ -3,6 +3,7 @@ package sample
 import (
 	"context"
 	"errors"
+	"slices"
 )
 
 // Options limit the output.
@@ -31,11 +32,20 @@ const (
 // sampled is the number of executions from which the total size is estimated.
 const sampled = 3
 
-// Write chooses runs and adds them one at a time, within the limits. bytes returns the size written
+// Write chooses runs, prepares them and adds them in order, within the limits. bytes returns the size written
 // so far. If the context ends, the partial output is kept, unless it is empty or the context was
 // cancelled; then the error is the cause.
-func Write(ctx context.Context, all []Run, o Options, bytes func() int, add func(Run) error) (Result, error) {
+//
+// The runs up to the first counterexample, or else the first run, are prepared on the calling goroutine, because
+// they fill the caches and continue the explanation of the verdict. The others are prepared in parallel.
+func Write[T any](
+	ctx context.Context, all []Run, o Options, bytes func() int, prepare func(context.Context, Run) (T, error), add func(T) error,
+) (Result, error) {
 	kept := Choose(all, o.Limit)
+	alone := max(0, slices.IndexFunc(kept, func(r Run) bool { return r.Finding != nil }))
+	ahead := pipeline[T]{prepare: prepare}
+	ahead.ctx, ahead.cancel = context.WithCancel(ctx)
+	defer ahead.stop()
 	first := 0 // the size after the first execution, which includes most of the shared data
 	for i := 0; i < len(kept); i++ {
 		if o.Progress != nil {
@@ -56,7 +66,16 @@ func Write(ctx context.Context, all []Run, o Options, bytes func() int, add func
 		if i == len(kept) {
 			break
 		}
-		err := add(kept[i])
+		var x T
+		var err error
+		if i <= alone {
+			x, err = prepare(ctx, kept[i])
+		} else {
+			x, err = ahead.next(kept[i:])
+		}
+		if err == nil {
+			err = add(x)
+		}
 		if cause := context.Cause(ctx); cause != nil {
 			if i == 0 || errors.Is(cause, context.Canceled) {
 				return Result{}, cause

@@ -125,7 +125,10 @@ func (g *graph) sort(layer int, above, turn bool) {
 		centre[v] = last
 	}
 	slices.SortStableFunc(list, func(a, b int) int {
-		return cmp.Or(cmp.Compare(g.vertices[a].lane, g.vertices[b].lane), cmp.Compare(centre[a], centre[b]))
+		if g.lanes > 1 && g.vertices[a].lane != g.vertices[b].lane {
+			return g.vertices[a].lane - g.vertices[b].lane
+		}
+		return cmp.Compare(centre[a], centre[b])
 	})
 	for i, v := range list {
 		g.pos[v] = i
