@@ -84,7 +84,9 @@ func (c *checker) wideExemptions() error {
 		return nil
 	}
 	fails := dependsOnFailures(p)
-	suspects := c.exemptions(func(l datalog.Literal) bool { return fails[l.Atom.Relation] && !c.settled("wide-excuse", l.Atom.Pos) })
+	suspects := c.exemptions(func(l datalog.Literal) bool {
+		return fails[l.Atom.Relation] && (c.lint || !exemptsAll(l)) && !c.settled("wide-excuse", l.Atom.Pos)
+	})
 	if suspects == nil {
 		return nil
 	}
@@ -108,10 +110,15 @@ func (c *checker) wideExemptions() error {
 		}
 		d := c.wide(x, fmt.Sprintf("this exemption disables the invariant if any node fails: under %v, pre is empty in every execution with a crash or outage", c.Spec))
 		d.Hint = "exempt only the failed node, as in `notin crash(N, N, _)`: the first column of crash is the observer and the second is the failed node"
-		names := func(t datalog.Term) bool { return t.Kind != datalog.Wildcard }
-		c.addUnless(!slices.ContainsFunc(c.literal(x).Atom.Args, names), d) // notin crash(_, _, _) says just that
+		c.addUnless(exemptsAll(*c.literal(x)), d)
 	}
 	return nil
+}
+
+// exemptsAll reports whether an exemption names no node, like notin crash(_, _, _). Its author means it to be that wide,
+// so only lint searches for its warning.
+func exemptsAll(l datalog.Literal) bool {
+	return !slices.ContainsFunc(l.Atom.Args, func(t datalog.Term) bool { return t.Kind != datalog.Wildcard })
 }
 
 // preAfterFailure reports whether pre holds in some run with a crash or an outage. It is also true if pre holds in no
