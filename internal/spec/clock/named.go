@@ -1,6 +1,8 @@
 package clock
 
 import (
+	"slices"
+
 	"molly/dedalus/datalog"
 )
 
@@ -32,6 +34,9 @@ func LastFact(p *datalog.Program) (last int) {
 // longestWait excludes the constants that stand for infinity.
 const longestWait = 4000
 
+// shortWait is so cheap to outlast that [Reach] takes each integer up to it for a duration.
+const shortWait = 16
+
 // TimersEnd returns a time by which a run without faults has passed every constant time of a program, and
 // each of its constant timers can have expired twice, even if one starts the next.
 func TimersEnd(p *datalog.Program) int {
@@ -45,10 +50,10 @@ func TimersEnd(p *datalog.Program) int {
 // Reach is like [TimersEnd], but takes any integer of the program for a duration too. A constant can reach a
 // deadline through messages and state, or be the limit of a count of rounds.
 func Reach(p *datalog.Program) int {
-	largest := 0
+	largest, integers := 0, map[int64]bool{}
 	value := func(v datalog.Value) {
 		if v.Type() == datalog.Integer && v.Number() <= longestWait {
-			largest = max(largest, int(v.Number()))
+			largest, integers[v.Number()] = max(largest, int(v.Number())), true
 		}
 	}
 	var term func(datalog.Term)
@@ -66,7 +71,7 @@ func Reach(p *datalog.Program) int {
 		}
 	}
 	for _, r := range p.WithoutFaults().Rules {
-		if p.Relations[r.Head.Relation].Purpose.OfTimer() && p.Relations[r.Head.Relation].Purpose != datalog.ArmedHelper {
+		if ofTimer(p, r) {
 			continue // TimersEnd has their durations
 		}
 		for _, h := range r.Head.Args {
@@ -78,7 +83,42 @@ func Reach(p *datalog.Program) int {
 			}
 		}
 	}
+	if onlyOrdersIntegers(p.WithoutFaults()) {
+		largest = min(largest, max(len(integers), shortWait))
+	}
 	return TimersEnd(p) + 2*largest
+}
+
+// onlyOrdersIntegers reports whether a program neither calculates with integers nor reads a time, apart from constant
+// timers. It then has the same runs if its integers, such as the IDs of orders, are renumbered from 1.
+func onlyOrdersIntegers(p *datalog.Program) bool {
+	hasVariableDuration := func(t datalog.Timer) bool { return t.After+t.Every == 0 }
+	if readsClock(p) || slices.ContainsFunc(p.Timers(), hasVariableDuration) {
+		return false
+	}
+	calculates := func(t datalog.Term) bool { return t.Kind == datalog.Expression }
+	inHead := func(h datalog.HeadTerm) bool {
+		return calculates(h.Term) || h.Aggregate == datalog.Count || h.Aggregate == datalog.Sum
+	}
+	isRead := func(t datalog.Term) bool { return t.Kind != datalog.Wildcard }
+	inBody := func(l datalog.Literal) bool {
+		if l.Kind == datalog.Comparison {
+			return calculates(l.Left) || calculates(l.Right)
+		}
+		if l.Atom.Relation == p.Crash || l.Atom.Relation == p.Outage {
+			return slices.ContainsFunc(l.Atom.Args[2:], isRead) // the times
+		}
+		return slices.ContainsFunc(l.Atom.Args, calculates)
+	}
+	return !slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool {
+		return !ofTimer(p, r) && (slices.ContainsFunc(r.Head.Args, inHead) || slices.ContainsFunc(r.Body, inBody))
+	})
+}
+
+// ofTimer reports whether a rule only counts the rounds of a timer.
+func ofTimer(p *datalog.Program, r datalog.Rule) bool {
+	purpose := p.Relations[r.Head.Relation].Purpose
+	return purpose.OfTimer() && purpose != datalog.ArmedHelper
 }
 
 // ReachWithMilestones is like [Reach], but also passes the times that the rules calculate, as in T / 20 == 30.
