@@ -40,13 +40,14 @@ type Options struct {
 	// Progress, if set, is called when a row starts or ends, by one goroutine at a time.
 	Progress func(done, total int, running []string)
 
-	known       *decide.Answer  // see [After]
-	open        *decide.Problem // see [Asked]
-	stored      *decide.Stored  // see [WithProof]
-	ownBreaks   bool            // see [AfterBreak]
-	onBreak     func(*Row)      // see [OnBreak]
-	slowOwnWork meter.Work      // replaces the constant in tests
-	rowWork     meter.Work      // likewise
+	known         *decide.Answer  // see [After]
+	open          *decide.Problem // see [Asked]
+	stored        *decide.Stored  // see [WithProof]
+	ownBreaks     bool            // see [AfterBreak]
+	onBreak       func(*Row)      // see [OnBreak]
+	slowOwnWork   meter.Work      // replaces the constant in tests
+	slowTableWork meter.Work      // likewise
+	rowWork       meter.Work      // likewise
 }
 
 // After returns options that reuse the settled pass with which the bounds of the own model were chosen,
@@ -80,6 +81,7 @@ type analysis struct {
 	base       *Row // the model to which the rows add their assumptions
 	pool       *pool
 	preview    preview
+	breaks     exactBreaks
 	// samplingUnit is the effort for the runs of an ordinary row, if the rows are sampled.
 	samplingUnit int
 	recalling    bool // the own row takes its outcomes from the known answer alone
@@ -126,6 +128,7 @@ func (a *analysis) checkRows(ctx context.Context) {
 		a.sampleOwnAndAssumptions(ctx)
 	} else {
 		a.checkOwn(ctx)
+		a.announce(a.Own())
 		a.checkAssumptions(ctx)
 		a.adoptPreview(ctx)
 	}

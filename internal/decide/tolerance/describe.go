@@ -140,17 +140,21 @@ func (r *Result) describeCause(row *Row) string {
 // FirstWithBreak returns the first row in which the same scenario breaks the same class of
 // invariants on the same nodes. row must break.
 func (r *Result) FirstWithBreak(row *Row) *Row {
-	o := row.Decisive()
 	for i := range r.Rows {
-		other := &r.Rows[i]
-		if other.Verdict != Breaks || !slices.Equal(other.Nodes, row.Nodes) {
-			continue
-		}
-		if earlier := other.Decisive(); other.class(earlier) == row.class(o) && slices.Equal(earlier.Scenario, o.Scenario) {
+		if other := &r.Rows[i]; row.sharesBreak(other) {
 			return other
 		}
 	}
 	return row
+}
+
+// sharesBreak reports whether another row breaks the same class of invariants with the same scenario.
+func (r *Row) sharesBreak(other *Row) bool {
+	if other.Verdict != Breaks || !slices.Equal(other.Nodes, r.Nodes) {
+		return false
+	}
+	own, earlier := r.Decisive(), other.Decisive()
+	return other.class(earlier) == r.class(own) && slices.Equal(earlier.Scenario, own.Scenario)
 }
 
 // DescribeViolation returns sentences about the violation in a row that breaks.

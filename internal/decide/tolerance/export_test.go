@@ -5,3 +5,9 @@ func WithEagerPreview(o Options) Options {
 	o.slowOwnWork = 1
 	return o
 }
+
+// AsSlowTable returns options under which any work makes a table slow.
+func AsSlowTable(o Options) Options {
+	o.slowTableWork = 1
+	return o
+}

@@ -20,20 +20,6 @@ func Choosing(o Options) decide.Options {
 	return how
 }
 
-// OnBreak returns options that report each sampled row as soon as it breaks: those of a large spec,
-// and those of a preview. The calls have a fixed order, and only the given row is finished.
-func OnBreak(report func(*Row), o Options) Options {
-	o.onBreak = report
-	return o
-}
-
-// announce reports a finished row if it has a new break.
-func (a *analysis) announce(row *Row) {
-	if a.large && a.onBreak != nil && row.Verdict == Breaks && row.SameAs == "" {
-		a.pool.update(func() { a.onBreak(row) })
-	}
-}
-
 // sampleOwnAndAssumptions fills all rows but the last. The known answer has already sampled the own
 // model, so the other rows go before the further runs for each class of the own row.
 func (a *analysis) sampleOwnAndAssumptions(ctx context.Context) {

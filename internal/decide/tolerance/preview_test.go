@@ -2,6 +2,7 @@ package tolerance_test
 
 import (
 	"context"
+	"runtime"
 	"slices"
 	"testing"
 	"time"
@@ -55,6 +56,31 @@ func TestPreviewLeavesACompleteTableUnchanged(t *testing.T) {
 	}
 	if !slices.Equal(describeRows(got), describeRows(want)) {
 		t.Errorf("Analyze with a preview has the rows\n%q\nwant\n%q", describeRows(got), describeRows(want))
+	}
+}
+
+func TestSlowTableAnnouncesEachBreakOnce(t *testing.T) {
+	tier.Slow(t, "it computes a whole table twice")
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
+	p, problem := openProblem(t, `// molly: nodes=a,b
+		persistent sent, got;
+		sent("a")@1;
+		m("b")@async :- sent(_A);
+		got(B) :- m(B);
+		pre("b") :- sent(_);
+		post(B) :- got(B);`)
+	problem.Spec.EOT, problem.Spec.EFF = 4, 2
+	for _, cores := range []int{1, 4} {
+		runtime.GOMAXPROCS(cores)
+		var announced []string
+		o := tolerance.OnBreak(func(row *tolerance.Row) { announced = append(announced, row.Name) }, tolerance.Options{})
+		table, err := tolerance.Analyze(t.Context(), p, problem.Options, tolerance.AsSlowTable(o))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !slices.Equal(announced, []string{"crashes=1"}) || table.Row("crashes=2").Verdict != tolerance.Breaks {
+			t.Errorf("on %d cores, Analyze announced %q of the rows %q; want only crashes=1", cores, announced, describeRows(table))
+		}
 	}
 }
 

@@ -32,7 +32,7 @@ func (a *analysis) checkRow(ctx context.Context, row *Row, others neighbors) {
 // runRow runs a task on a row within the limit of a row, and then updates its verdict.
 func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Context) error) {
 	a.pool.run(row.Name, func() error {
-		ctx, cancel := a.budget(ctx)
+		ctx, cancel := a.budget(a.countingTowardSlow(ctx))
 		defer cancel()
 		err := task(ctx)
 		if err == nil && len(row.Outcomes()) > 0 {
