@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -27,7 +28,7 @@ import (
 // cellResult is the ordinary result of a command for one cell.
 type cellResult struct {
 	grid.Result
-	warnings dedalus.Diagnostics
+	session  *session
 	print    func(context.Context) error
 	document func(context.Context) (grid.Searched, error)
 }
@@ -40,10 +41,9 @@ type tableRun struct {
 	certificate certificate
 	verbose     bool
 	hasCaps     bool
-	search      func(context.Context, grid.Problem, *prove.Result) (*cellResult, error)
+	search      func(context.Context, *tool, grid.Problem, *prove.Result) (*cellResult, error)
 
 	table     *grid.Table
-	latest    *cellResult // of the current cell, if it was searched
 	warnings  dedalus.Diagnostics
 	printers  map[int]func(context.Context) error // by cell, if only a size varies
 	documents map[int]grid.Searched
@@ -60,7 +60,8 @@ func (r *tableRun) run(c *cobra.Command) error {
 	}
 	r.publish()
 	finished := func(cell int) error { return r.finish(ctx, cell) }
-	if err := r.table.Check(ctx, r.searchCell, r.searchVariant, finished); err != nil && !process.IsBound(err) {
+	searches := grid.Searches{Cell: r.searchCell, Silent: r.silentSearch(), Variant: r.searchVariant}
+	if err := r.table.Check(ctx, searches, finished); err != nil && !process.IsBound(err) {
 		return err
 	}
 	r.publish()
@@ -103,6 +104,27 @@ func (r *tableRun) prepare(ctx context.Context) (err error) {
 }
 
 func (r *tableRun) searchCell(ctx context.Context, p grid.Problem, nearest *prove.Result) (grid.Result, error) {
+	result, err := r.searchWith(ctx, r.tool, p, nearest)
+	if err != nil && !process.IsBound(err) && classify(err).Code == exitInconclusive {
+		// A limit of one cell says nothing about the others.
+		return grid.Result{Verdict: grid.Inconclusive, Reason: classify(err).Text}, nil
+	}
+	return result, err
+}
+
+// silentSearch returns a search that gives each cell its own tool, whose output is discarded.
+func (r *tableRun) silentSearch() grid.Search {
+	format := r.Output.Format
+	return func(ctx context.Context, p grid.Problem, nearest *prove.Result) (grid.Result, error) {
+		silent := newTool(r.Within(ctx))
+		silent.Stdout, silent.Stderr = io.Discard, io.Discard
+		silent.Output.Format, silent.args = format, r.args
+		return r.searchWith(ctx, silent, p, nearest)
+	}
+}
+
+// searchWith searches with some tool. The result prints with that of the command.
+func (r *tableRun) searchWith(ctx context.Context, t *tool, p grid.Problem, nearest *prove.Result) (grid.Result, error) {
 	values := r.table.Axes.Describe(p.Point)
 	if terminal.Is(r.Stderr) {
 		fmt.Fprintln(r.Stderr, "checking "+values)
@@ -113,17 +135,12 @@ func (r *tableRun) searchCell(ctx context.Context, p grid.Problem, nearest *prov
 	}
 	ctx, end := worktrace.Begin(ctx, name)
 	defer end()
-	result, err := r.search(ctx, p, nearest)
-	switch {
-	case err == nil:
-		r.latest = result
-		return result.Result, nil
-	case process.IsBound(err):
+	result, err := r.search(ctx, t, p, nearest)
+	if err != nil {
 		return grid.Result{}, err
-	case classify(err).Code == exitInconclusive: // a limit of one cell says nothing about the others
-		return grid.Result{Verdict: grid.Inconclusive, Reason: classify(err).Text}, nil
 	}
-	return grid.Result{}, err
+	result.session.tool, result.Detail = r.tool, result
+	return result.Result, nil
 }
 
 func (r *tableRun) searchVariant(ctx context.Context, p grid.Problem, _ *prove.Result) (grid.Result, error) {
@@ -132,7 +149,7 @@ func (r *tableRun) searchVariant(ctx context.Context, p grid.Problem, _ *prove.R
 	defer cancel()
 	ctx, end := worktrace.Begin(ctx, "larger quorum")
 	defer end()
-	result, err := r.search(ctx, p, nil)
+	result, err := r.search(ctx, r.tool, p, nil)
 	if err != nil {
 		return grid.Result{}, err
 	}
@@ -142,13 +159,13 @@ func (r *tableRun) searchVariant(ctx context.Context, p grid.Problem, _ *prove.R
 // finish keeps only the part of a cell's result that the output needs, because a search can hold much memory.
 func (r *tableRun) finish(ctx context.Context, cell int) (err error) {
 	r.publish()
-	result := r.latest
-	r.latest = nil
-	if result == nil || r.table.Cells[cell].Origin != nil { // that result is from the short search of another cell
+	result, searched := r.table.Cells[cell].Detail.(*cellResult)
+	if !searched {
 		return nil
 	}
+	r.table.Cells[cell].Detail = nil
 	known := r.warnings
-	for _, d := range result.warnings {
+	for _, d := range result.session.warnings {
 		isRepeated := func(earlier dedalus.Diagnostic) bool { return earlier.Code == d.Code && earlier.Pos == d.Pos }
 		if !slices.ContainsFunc(known, isRepeated) {
 			r.warnings = append(r.warnings, d)

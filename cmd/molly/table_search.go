@@ -21,7 +21,7 @@ import (
 
 func (t *tool) verifyTable(c *cobra.Command, f *verifyFlags, request *tableRequest) error {
 	r := &tableRun{tool: t, tableRequest: request, flags: &f.questionFlags, certificate: f.certificate, verbose: f.verbose}
-	r.search = func(ctx context.Context, p grid.Problem, nearest *prove.Result) (*cellResult, error) {
+	r.search = func(ctx context.Context, t *tool, p grid.Problem, nearest *prove.Result) (*cellResult, error) {
 		return f.searchCell(ctx, t, c, p, nearest)
 	}
 	return r.run(c)
@@ -56,7 +56,7 @@ func (f verifyFlags) searchCell(
 		r.outcome.MakeStrict(ctx)
 	}
 
-	result := &cellResult{Result: r.cell(), warnings: e.warnings, print: r.print}
+	result := &cellResult{Result: r.cell(), session: e, print: r.print}
 	result.document = func(ctx context.Context) (out grid.Searched, err error) {
 		out.Verify, err = r.document(ctx)
 		return out, err
@@ -90,7 +90,7 @@ func (r *report) cell() grid.Result {
 func (t *tool) proveTable(c *cobra.Command, f *proveFlags, request *tableRequest) error {
 	r := &tableRun{tool: t, tableRequest: request, flags: &f.questionFlags, certificate: f.certificate, verbose: f.verbose}
 	r.hasCaps = len(f.unbounded.Caps) > 0
-	r.search = func(ctx context.Context, p grid.Problem, nearest *prove.Result) (*cellResult, error) {
+	r.search = func(ctx context.Context, t *tool, p grid.Problem, nearest *prove.Result) (*cellResult, error) {
 		return f.searchCell(ctx, t, c, p, nearest)
 	}
 	return r.run(c)
@@ -122,7 +122,7 @@ func (f proveFlags) searchCell(
 	}
 	a.Proof.ShowInvariant, a.Proof.Elapsed = f.showProof, time.Since(start)
 
-	result := &cellResult{Result: cellOfProof(e, a.Proof), warnings: e.warnings}
+	result := &cellResult{Result: cellOfProof(e, a.Proof), session: e}
 	result.print = func(context.Context) error { return f.print(e, a) }
 	result.document = func(context.Context) (grid.Searched, error) {
 		out := a.Document()

@@ -70,6 +70,18 @@ func Untraced(ctx context.Context) context.Context {
 	return context.WithValue(ctx, traceKey{}, (*position)(nil))
 }
 
+// Fork returns a context for searches on another goroutine. The trace has them only after a call of join, which must
+// follow their end.
+func Fork(ctx context.Context) (_ context.Context, join func()) {
+	parent, _ := ctx.Value(traceKey{}).(*position)
+	if parent == nil {
+		return ctx, func() {}
+	}
+	own := &position{search: &Search{}, command: parent.command}
+	join = func() { parent.search.Nested = append(parent.search.Nested, own.search.Nested...) }
+	return context.WithValue(ctx, traceKey{}, own), join
+}
+
 // Searches returns the outermost searches, in the order in which they began. The trace may be nil.
 func (t *Trace) Searches() []*Search {
 	if t == nil {

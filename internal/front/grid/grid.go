@@ -56,10 +56,22 @@ type Result struct {
 	// Weak marks an inconclusive cell that would pass alone, although an invariant is vacuous or only claims were
 	// checked. One verdict for all cells would hide that.
 	Weak bool
+	// Detail is for the caller of [Table.Check]. It is nil unless the cell's own search has decided it.
+	Detail any
 }
 
-// Search checks one cell. nearest is the proof of a neighbour that has no more nodes, or nil.
+// Search checks one cell. nearest is the proof by lemmas of a neighbour that has no more nodes, or nil.
 type Search func(ctx context.Context, p Problem, nearest *prove.Result) (Result, error)
+
+// Searches are the forms of the caller's search.
+type Searches struct {
+	Cell Search
+	// Silent is like Cell, but prints no diagnostics, and may run for several cells at once. Its result may be
+	// discarded. After its error, Cell repeats the search.
+	Silent Search
+	// Variant checks a variant of the spec, whose result is only mentioned.
+	Variant Search
+}
 
 // Cell is a problem with its result.
 type Cell struct {
@@ -115,12 +127,12 @@ func New(ctx context.Context, p *molly.Program, o molly.Options, axes Axes) (*Ta
 }
 
 // Check decides the cells, until the context ends. If only a size varies, it stops at a counterexample. It
-// calls finished after each cell. again is the search for a variant of the spec, whose result is only mentioned.
-func (t *Table) Check(ctx context.Context, search, again Search, finished func(cell int) error) error {
+// calls finished after each cell.
+func (t *Table) Check(ctx context.Context, searches Searches, finished func(cell int) error) error {
 	open := t.order()
 	if !t.Axes.OnlySizes() {
 		var err error
-		if open, err = t.survey(ctx, search, finished); err != nil {
+		if open, err = t.survey(ctx, searches, finished); err != nil {
 			return err
 		}
 	}
@@ -128,14 +140,14 @@ func (t *Table) Check(ctx context.Context, search, again Search, finished func(c
 		next := t.nearestToBoundary(open)
 		i := open[next]
 		open = slices.Delete(open, next, next+1)
-		if err := t.decide(ctx, i, search); err != nil {
+		if err := t.decide(ctx, i, searches.Cell); err != nil {
 			return err
 		}
 		if err := finished(i); err != nil {
 			return err
 		}
 		if cell := &t.Cells[i]; cell.Verdict == Counterexample && t.Axes.OnlySizes() {
-			cell.Remark = t.constantQuorum(ctx, cell.Problem, again)
+			cell.Remark = t.constantQuorum(ctx, cell.Problem, searches.Variant)
 			return nil
 		}
 	}
@@ -152,12 +164,16 @@ func (t *Table) Check(ctx context.Context, search, again Search, finished func(c
 const surveyWork = 3 * meter.Second / 2
 
 // survey gives each cell a short search, so that no proof delays a counterexample. It returns the cells that need more.
-func (t *Table) survey(ctx context.Context, search Search, finished func(cell int) error) (open []int, err error) {
+func (t *Table) survey(ctx context.Context, searches Searches, finished func(cell int) error) (open []int, err error) {
 	order := t.order()
+	ahead := &lookahead{table: t, searches: searches, started: map[int]*earlySearch{}}
+	defer ahead.stop()
 	for k := 0; k < len(order) && ctx.Err() == nil; k++ {
 		i := order[k]
+		ahead.start(ctx, order[k:])
 		short, cancel := meter.WithLimit(ctx, surveyWork)
-		err := t.decide(short, i, search)
+		err := t.decide(short, i, ahead.searchOf(i))
+		ahead.discard(i)
 		isCut := short.Err() != nil && ctx.Err() == nil
 		cancel()
 		if isCut && t.Cells[i].Verdict != Counterexample {
@@ -170,7 +186,7 @@ func (t *Table) survey(ctx context.Context, search Search, finished func(cell in
 		}
 		if isCut && t.Cells[i].Origin == nil { // its counterexample is not minimal yet
 			t.Cells[i].Result = Result{Verdict: Unchecked}
-			err = t.decide(ctx, i, search)
+			err = t.decide(ctx, i, searches.Cell)
 		}
 		if err != nil {
 			return nil, err
@@ -226,7 +242,7 @@ func (t *Table) decide(ctx context.Context, i int, search Search) error {
 	if cell.Verdict == Counterexample || ctx.Err() != nil {
 		return nil
 	}
-	result, err := search(ctx, cell.Problem, t.nearestProof(i))
+	result, err := search(ctx, cell.Problem, t.nearestLemmas(i))
 	if err != nil {
 		return err
 	}
@@ -246,7 +262,7 @@ func (t *Table) decide(ctx context.Context, i int, search Search) error {
 
 // overrule withdraws the pass of a search.
 func (c *Cell) overrule(why string) {
-	c.Result, c.Remark, c.Overruled = Result{Verdict: Inconclusive}, why, true
+	c.Result, c.Remark, c.Overruled = Result{Verdict: Inconclusive, Detail: c.Detail}, why, true
 }
 
 // distance counts the steps between two cells.
@@ -267,6 +283,14 @@ func (t *Table) byDistance(i int, verdict Verdict) (cells []int) {
 	}
 	slices.SortStableFunc(cells, func(a, b int) int { return cmp.Compare(t.distance(i, a), t.distance(i, b)) })
 	return cells
+}
+
+// nearestLemmas returns the nearest proof with no more nodes than cell i if it has lemmas, and otherwise nil.
+func (t *Table) nearestLemmas(i int) *prove.Result {
+	if proof := t.nearestProof(i); proof.ByLemmas() {
+		return proof
+	}
+	return nil
 }
 
 func (t *Table) nearestProof(i int) *prove.Result {
