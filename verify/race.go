@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 
+	"molly/internal/spec/switches"
+
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
@@ -42,6 +44,7 @@ var (
 type race struct {
 	world   *World
 	options Options
+	off     switches.Off
 	turn    meter.Work
 	even    bool     // equal turns from the start, because the search for a warning has little work
 	winner  *Verdict // of a rival
@@ -82,6 +85,7 @@ func (w *World) race(ctx context.Context, o Options) (v *Verdict, err error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	r := &race{world: w, options: o, turn: meter.Quantum, even: o.verdictOnly}
+	r.off = switches.Of(ctx)
 	if o.raceAlways {
 		_, _ = w.Free(ctx) // decide reports the error
 		r.turn = 100
@@ -156,11 +160,11 @@ func (r *race) admitRivals(ctx context.Context, work meter.Work) {
 	if r.world.free == nil || r.confirmed || ctx.Err() != nil {
 		return
 	}
-	if r.enumeration == notDue && r.cost.due(ctx, r.world, work) {
+	if r.enumeration == notDue && !r.off.Classes && r.cost.due(ctx, r.world, work) {
 		r.enumeration = searching
 		r.world.contested = true
 	}
-	if r.proof == notDue && r.options.Prover != nil {
+	if r.proof == notDue && !r.off.BoundedIC3 && r.options.Prover != nil {
 		r.proof = searching
 	}
 }

@@ -1,6 +1,10 @@
 package decide
 
-import "slices"
+import (
+	"slices"
+
+	"molly/internal/spec/switches"
+)
 
 // search names one search, as the trace shows it.
 type search string
@@ -70,4 +74,13 @@ func (o Options) searches() plan {
 		p = p.without(proofSearches...)
 	}
 	return p
+}
+
+// isOff reports whether a test has turned a search off.
+func (s search) isOff(off switches.Off) bool {
+	return map[search]bool{
+		wholeDeepening: off.Deepening, safetyDeepening: off.SafetyDeepening, longRuns: off.LongRuns,
+		randomRuns: off.RandomRuns, borrowedRuns: off.BorrowedRuns, guidedRuns: off.GuidedRuns,
+		safetyProof: off.SafetyProof, scopeProofs: off.Scopes, recoveryScopes: off.RecoveryScopes,
+	}[s]
 }

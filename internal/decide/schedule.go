@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"molly/internal/spec/switches"
+
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/proof/portfolio"
@@ -76,7 +78,7 @@ func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) 
 	var tasks []meter.Task
 	for _, e := range s.engines() {
 		s.work[e.name] = new(meter.Work)
-		if e.applies && searches.has(e.name) {
+		if e.applies && searches.has(e.name) && !e.name.isOff(switches.Of(ctx)) {
 			s.running = append(s.running, e)
 			s.active[e.name] = true
 			tasks = append(tasks, meter.Task{Share: e.share, Run: func(turn context.Context) bool { return s.run(turn, e) }})

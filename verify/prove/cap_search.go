@@ -14,7 +14,7 @@ var errNeedsRecovery = errors.New("the properties need time to recover")
 // searchUnderCaps decides a problem in which a property needs a recovery time.
 func (r *Result) searchUnderCaps(ctx context.Context, p *datalog.Program) error {
 	cause := obstacle.CapNeverEnds.Named(InFlight)
-	if _, capped := r.Options.Caps[InFlight]; !capped {
+	if _, capped := r.Options.Caps[InFlight]; !capped && !r.Options.off.EndingCaps {
 		o := r.Options
 		o.capsUntilEFF = true
 		err := r.searchModels(ctx, p, o)

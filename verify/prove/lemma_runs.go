@@ -66,9 +66,17 @@ func (x *induction) leadTo(ctx context.Context, last *sample.Sample, condition c
 
 // follow returns a run that imitates an abstract one. It fails like [interleaving.witness].
 func (x *watcher) follow(ctx context.Context, l *lead.Lead, t target) (*Witness, error) {
-	limited, cancel := meter.WithLimit(ctx, t.searching)
+	return x.confirmFinding(ctx, x.imitate(ctx, l, t.program, t.searching), t)
+}
+
+// imitate returns a run that follows a lead to a violation of some program, or nil.
+func (x *watcher) imitate(ctx context.Context, l *lead.Lead, p *datalog.Program, work meter.Work) *guided.Finding {
+	if x.off.Leads {
+		return nil
+	}
+	limited, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
-	return x.confirmFinding(ctx, l.Follow(limited, t.program, x.runOptions(runRounds, runRounds)), t)
+	return l.Follow(limited, p, x.runOptions(runRounds, runRounds))
 }
 
 // guide is like follow, but uses guided runs.

@@ -7,7 +7,6 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval/circuit"
 	"molly/failure"
-	"molly/internal/base/meter"
 	"molly/internal/proof/search/lemmas"
 	"molly/internal/proof/trusted/limit"
 	"molly/internal/proof/trusted/sentset"
@@ -76,9 +75,7 @@ func (x *induction) followStuck(ctx context.Context, stuck *lemmas.StuckError) *
 	if err != nil {
 		return nil
 	}
-	limited, cancel := meter.WithLimit(ctx, x.runWork())
-	defer cancel()
-	found := l.Follow(limited, program, x.runOptions(runRounds, runRounds))
+	found := x.imitate(ctx, l, program, x.runWork())
 	if found == nil {
 		return nil
 	}

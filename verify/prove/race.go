@@ -51,7 +51,7 @@ type race struct {
 func (s *system) newRace(stop, root, observed circuit.Lit) *race {
 	problem := explicit.Problem{System: s.machine, Stop: stop, Clock: s.Base, Started: s.Calm[1]}
 	problem.Observed, problem.Untimed = []circuit.Lit{observed}, s.Violation == circuit.False
-	return &race{system: s, root: root, problem: problem, tooLarge: s.engines == portfolio.OnlyIC3}
+	return &race{system: s, root: root, problem: problem, tooLarge: s.engines == portfolio.OnlyIC3 || s.off.Enumeration}
 }
 
 // enumerated reports whether the enumeration has won.
@@ -75,7 +75,7 @@ func (r *race) due() bool {
 	switch {
 	case r.tooLarge || r.enumerated():
 		return false
-	case r.system.engines == portfolio.OnlyEnumeration:
+	case r.system.engines == portfolio.OnlyEnumeration, r.system.off.IC3:
 		return true
 	case r.proving < headStart, r.system.PreferClauses && r.proving < readableHeadStart:
 		return false

@@ -42,7 +42,7 @@ type rankSearch struct {
 // searchRanks continues a proof that a growing counter has ended, and returns the error that remains.
 func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure error) error {
 	growth, isGrowth := errors.AsType[*UnsupportedError](failure)
-	if !isGrowth || growth.counter == nil || obstacle.FallingValues.Has(growth) || len(r.Options.Caps) > 0 {
+	if !isGrowth || growth.counter == nil || obstacle.FallingValues.Has(growth) || len(r.Options.Caps) > 0 || r.Options.off.Ranks {
 		return failure
 	}
 	ctx, end := worktrace.Begin(parent, "ranks")

@@ -16,6 +16,8 @@ import (
 	"math"
 	"math/rand/v2"
 
+	"molly/internal/spec/switches"
+
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
@@ -174,7 +176,7 @@ func (s *Search) Next(ctx context.Context) (found *Finding) {
 			s.count(s, used)
 		}
 		s.charge(ctx)
-		s.branches = found == nil && s.targetsNext()
+		s.branches = found == nil && s.targetsNext() && !switches.Of(ctx).TargetedRuns
 	}
 	return found
 }
