@@ -51,6 +51,8 @@ func DescribeProgress(p prove.Progress) string {
 		return p.Phase
 	case p.States > 0:
 		return fmt.Sprintf("%s: %s, %s", p.Phase, lemmas, numeral.Count(p.States, "state"))
+	case p.Peak > 0:
+		return fmt.Sprintf("%s: %s, %d open, peak %d", p.Phase, lemmas, p.Open, p.Peak)
 	case p.Lemmas == 0:
 		return p.Phase + ": " + numeral.Count(p.Latches, "state bit")
 	case p.Depth == 0:
