@@ -40,6 +40,9 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if w, err := q.search(ctx); err == nil {
 		why.Outlook = w.Outlook(ctx, f.Judged)
 	}
+	if m, found := verify.Merged(ctx, why.Run, q.Outcomes, f.LastViolation()); found {
+		why.Merge = &m
+	}
 	if q.Choice != nil && q.Choice.Lasts > 0 { // a much longer run has the violation again
 		why.Outlook.Clears, why.Outlook.LateInput = 0, nil
 	}

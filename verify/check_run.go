@@ -20,6 +20,14 @@ type Judged struct {
 	Vacuous bool
 }
 
+// LastViolation returns the time after which no event can be a cause of the violations.
+func (j *Judged) LastViolation() (time int) {
+	for _, v := range j.Violated {
+		time = max(time, v.Goal().Time)
+	}
+	return time
+}
+
 // Warnings returns the run's warnings in a stable order, or nil if the run was discarded.
 func (j *Judged) Warnings() []Warning {
 	if j.Run == nil {

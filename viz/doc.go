@@ -6,9 +6,6 @@
 //	lineage     a graph as a layered diagram (package layered does the layout)
 //
 // Diagrams are scenes (package scene), which svg, tikz, pdf, png and dot write deterministically;
-// package format selects one by file name. None of these depends on programs or runs. These do:
-//
-//	view        converts a run to a trace, and an explanation to a graph
-//	sample      selects the executions of a search to show
-//	report      writes a page with a verdict and its executions
+// package format selects one by file name. None of these depends on programs or runs. Package view
+// converts a run to a trace, and an explanation to a graph.
 package viz

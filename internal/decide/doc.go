@@ -1,5 +1,6 @@
-// Package decide answers a verification problem, with given or open bounds. Every command and front end
-// gets its verdict from [Decide], and its pass from package doubt.
+// Package decide answers a verification problem, with given or open bounds. Commands and front ends get
+// their verdicts from [Decide], and their passes from package doubt. Only sweep decides its cells by itself, on one
+// shared evaluation. It then takes this path for the largest certified ones.
 //
 // # The problem
 //

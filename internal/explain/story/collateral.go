@@ -5,6 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
+	"molly/internal/base/unionfind"
 )
 
 // isCollateral reports whether a message outside the derivation only shares a faulty link with one inside.
@@ -21,23 +22,23 @@ func (b *builder) isCollateral(m *Step) bool {
 // keepUnaffected keeps the handlers that have no part in the exchange of a collateral message. An exchange
 // extends over the handlers outside the closure that send, receive or change the same relations.
 func (x *slicer) keepUnaffected(handlers []*Moment) {
-	exchanges := partition{}
+	exchanges := unionfind.Sets[any]{}
 	optional := slices.DeleteFunc(slices.Clone(handlers), func(h *Moment) bool { return x.kept[h] || x.own.isForeignHandler(h) })
 	for _, h := range optional {
 		for _, s := range slices.Concat(h.Received, h.Steps) {
 			if r := s.Subject().Relation; r != datalog.NoRelation {
-				exchanges.join(h, r)
+				exchanges.Union(h, r)
 			}
 		}
 	}
 	collateral := map[any]bool{}
 	for _, h := range optional {
 		if slices.ContainsFunc(h.Steps, x.builder.isCollateral) {
-			collateral[exchanges.root(h)] = true
+			collateral[exchanges.Find(h)] = true
 		}
 	}
 	for _, h := range optional {
-		if !collateral[exchanges.root(h)] {
+		if !collateral[exchanges.Find(h)] {
 			x.keep(h)
 		}
 	}

@@ -28,7 +28,7 @@
 //
 // Each of these steps gets a level (levels.go), so that a lineage can leave out the remote ones. If a shown
 // step removes a shown tuple, the lineage adds that change (endings.go). [Reach] finds the derivation of a
-// goal that holds (goal.go, goal_renewal.go), [Story.Assess] its other routes (routes.go, purpose.go), how many of
+// goal that holds (goal.go, goal_renewal.go), [Story.Assess] its other routes (routes.go, route_search.go), how many of
 // each message it needs (redundancy.go, trials.go) and the messages that it needs without reading
 // them (indirect.go), and [Story.Against] the step that a fixed program takes differently.
 //

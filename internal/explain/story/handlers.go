@@ -1,6 +1,10 @@
 package story
 
-import "slices"
+import (
+	"slices"
+
+	"molly/internal/base/unionfind"
+)
 
 // strand joins the steps of a moment that have the same relation or rule, unless only one of them is foreign.
 type strand struct {
@@ -21,68 +25,51 @@ func (b *builder) handlersOf(m *Moment, own *ownParts) []*Moment {
 	for _, s := range items {
 		present[s] = true
 	}
-	parts := partition{}
+	parts := unionfind.Sets[any]{}
 	for _, s := range items {
 		if isWhole && !isForeign(s) {
-			parts.join(s, m)
+			parts.Union(s, m)
 		}
 	}
 	for _, message := range m.Received {
-		parts.join(message, strand{message.Tuple.Relation, isForeign(message)})
+		parts.Union(message, strand{message.Tuple.Relation, isForeign(message)})
 	}
 	for _, s := range m.Steps {
 		for _, c := range s.Causes {
 			if present[c.Step] {
-				parts.join(s, c.Step)
+				parts.Union(s, c.Step)
 			}
 		}
 		if s.IsChange() {
-			parts.join(s, strand{s.Tuple.Relation, isForeign(s)})
+			parts.Union(s, strand{s.Tuple.Relation, isForeign(s)})
 		}
 		if rule := b.ruleOf(s); rule != nil && s.Kind != Refusal {
-			parts.join(s, strand{rule.Pos, isForeign(s)})
+			parts.Union(s, strand{rule.Pos, isForeign(s)})
 		}
 	}
 	// The handlers are in the order of their last steps.
 	var handlers []*Moment
 	byRoot := map[any]*Moment{}
 	for _, s := range slices.Backward(items) {
-		if root := parts.root(s); byRoot[root] == nil {
+		if root := parts.Find(s); byRoot[root] == nil {
 			byRoot[root] = &Moment{Node: m.Node, Time: m.Time}
 			handlers = append(handlers, byRoot[root])
 		}
 	}
 	slices.Reverse(handlers)
-	if whole := byRoot[parts.root(m)]; whole != nil {
+	if whole := byRoot[parts.Find(m)]; whole != nil {
 		whole.Restarts = m.Restarts
 	} else if m.Restarts {
 		handlers = append(handlers, &Moment{Node: m.Node, Time: m.Time, Restarts: true})
 	}
 	for i, s := range items {
-		if h := byRoot[parts.root(s)]; i < len(m.Received) {
+		if h := byRoot[parts.Find(s)]; i < len(m.Received) {
 			h.Received = append(h.Received, s)
 		} else {
 			h.Steps = append(h.Steps, s)
 		}
 	}
 	return handlers
-}
-
-// partition is a union-find structure. It maps an element to its parent, and has no entry for a root.
-type partition map[any]any
-
-func (p partition) root(x any) any {
-	if p[x] == nil {
-		return x
-	}
-	p[x] = p.root(p[x])
-	return p[x]
-}
-
-func (p partition) join(a, b any) {
-	if p.root(a) != p.root(b) {
-		p[p.root(a)] = p.root(b)
-	}
 }
 
 // merged returns the union of some parts of a moment.

@@ -2,8 +2,7 @@
 // mount them; only the [Resolver] differs.
 //
 // Each NAME_command.go file declares a command, renders its result and picks its exit code. The
-// methods of [Subject] call the engines. Package node/host re-exports Subject and its option and
-// result types, so those are public API. This package must not import the Dedalus verifier.
+// methods of [Subject] call the engines. This package must not import the Dedalus verifier.
 package command
 
 import (

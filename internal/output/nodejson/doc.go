@@ -1,5 +1,5 @@
-// Package nodejson defines the JSON documents of the node commands. Package internal/output/wire
-// re-exports them, so these types are public API. This package does not import the verifier.
+// Package nodejson defines the JSON documents of the node commands. The documents are promised, but
+// the types are not. This package does not import the verifier; package wire has the documents of specs.
 package nodejson
 
 import (

@@ -38,6 +38,8 @@ type Explained struct {
 	Verbose bool
 	// Outlook qualifies a violation that is checked at EOT.
 	Outlook verify.Outlook
+	// Merge, if not nil, is a pair of messages whose merge the violation may depend on.
+	Merge *verify.Merge
 	// Longer, if not nil, extends Outlook.Clears to all scenarios.
 	Longer *decide.Longer
 	// Against, if not nil, compares the counterexample with a fixed spec.
@@ -121,8 +123,8 @@ func caveats(s Subject, f verify.Finding, why Explained) string {
 	if why.Cause != nil && why.Cause.Story.Stuck != nil {
 		why.mayClear = false // a longer run has not cleared it
 	}
-	run, last := cmp.Or(why.Run, f.Run), lastViolation(f)
-	notes := separation(run, last) + merge(s, run, last) + outlook(s, f, why)
+	run, last := cmp.Or(why.Run, f.Run), f.LastViolation()
+	notes := separation(run, last) + merge(run, why.Merge) + outlook(s, f, why)
 	if note := AfterCrash(why.Cause); note != "" {
 		notes += note + "\n"
 	}
@@ -150,14 +152,6 @@ func explainedFirst(s Subject, list []verify.Violation, c *cause.Cause) []verify
 		return list
 	}
 	return ordered
-}
-
-// lastViolation returns the time after which no event can be a cause of a finding.
-func lastViolation(f verify.Finding) (time int) {
-	for _, v := range f.Violated {
-		time = max(time, v.Goal().Time)
-	}
-	return time
 }
 
 // separation mentions the part declaration if a run separates tuples that were sent together

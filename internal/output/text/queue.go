@@ -1,7 +1,6 @@
 package text
 
 import (
-	"context"
 	"fmt"
 
 	"molly/dedalus/datalog"
@@ -9,10 +8,9 @@ import (
 	"molly/verify"
 )
 
-// merge gives the remedy if a counterexample handles two equal messages as one by some time.
-func merge(s Subject, run *eval.Run, last int) string {
-	m, found := verify.Merged(context.Background(), run, s.Outcomes, last)
-	if !found {
+// merge gives the remedy if a counterexample handles two equal messages as one.
+func merge(run *eval.Run, m *verify.Merge) string {
+	if m == nil {
 		return ""
 	}
 	relation := run.Program().SourceName(m.First.Relation)

@@ -3,6 +3,8 @@ package guided
 import (
 	"slices"
 
+	"molly/internal/base/unionfind"
+
 	"molly/dedalus/datalog"
 )
 
@@ -62,15 +64,22 @@ func holdsState(p datalog.Purpose) bool {
 // domains numbers the columns of each relation. Two columns have the same number if rules copy, compute
 // or compare integers between them, as for all columns that hold a term.
 func domains(p *datalog.Program) [][]int {
-	var sets disjointSets
+	sets, next := unionfind.Sets[int]{}, 0
+	add := func(n int) (elements []int) {
+		for range n {
+			elements = append(elements, next)
+			next++
+		}
+		return elements
+	}
 	columns := make([][]int, len(p.Relations))
 	for id, r := range p.Relations {
-		columns[id] = sets.add(r.Arity())
+		columns[id] = add(r.Arity())
 	}
 	for _, r := range p.Rules {
-		variables := sets.add(len(r.Vars))
+		variables := add(len(r.Vars))
 		join := func(element int, t datalog.Term) {
-			t.Variables(func(v datalog.VarID) { sets.union(element, variables[v]) })
+			t.Variables(func(v datalog.VarID) { sets.Union(element, variables[v]) })
 		}
 		for i, a := range r.Head.Args {
 			if a.Aggregate != datalog.Count {
@@ -88,7 +97,7 @@ func domains(p *datalog.Program) [][]int {
 	}
 	for _, list := range columns {
 		for i, element := range list {
-			list[i] = sets.find(element)
+			list[i] = sets.Find(element)
 		}
 	}
 	return columns
@@ -133,27 +142,6 @@ func addDividends(set map[datalog.VarID]bool, t datalog.Term) {
 func termsOf(l datalog.Literal) []datalog.Term {
 	return append([]datalog.Term{l.Left, l.Right}, l.Atom.Args...)
 }
-
-// disjointSets is a union-find structure, with the parent of each element.
-type disjointSets []int
-
-func (p *disjointSets) add(n int) (elements []int) {
-	for range n {
-		elements = append(elements, len(*p))
-		*p = append(*p, len(*p))
-	}
-	return elements
-}
-
-func (p disjointSets) find(element int) int {
-	for p[element] != element {
-		p[element] = p[p[element]]
-		element = p[element]
-	}
-	return element
-}
-
-func (p disjointSets) union(a, b int) { p[p.find(a)] = p.find(b) }
 
 // keywords returns the strings that the rules of a program test for, such as "leader".
 func keywords(p *datalog.Program) map[datalog.Value]bool {

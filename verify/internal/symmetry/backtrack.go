@@ -1,5 +1,7 @@
 package symmetry
 
+import "molly/internal/base/unionfind"
+
 // stabilizers extends the generators to a strong generating set (Schreier-Sims). For each node,
 // last first, it adds symmetries that fix all earlier nodes and map it to each possible image.
 //
@@ -16,19 +18,19 @@ func (s *search) stabilizers(g *Group, colours colouring) {
 		chain = append(chain, s.refine(chain[i].mark(i, i)))
 	}
 	for i := len(s.nodes) - 1; i >= 0; i-- {
-		orbit := newUnion(len(s.nodes))
+		orbit := unionfind.Sets[int]{}
 		for _, image := range g.generators {
 			if fixes(image, i) {
-				orbit.mergeImages(image)
+				mergeOrbits(orbit, image)
 			}
 		}
 		for j := i + 1; j < len(s.nodes) && s.work > 0; j++ {
-			if chain[i][j] != chain[i][i] || orbit.find(j) == orbit.find(i) {
+			if chain[i][j] != chain[i][i] || orbit.Find(j) == orbit.Find(i) {
 				continue
 			}
 			if image := s.extend(chain[i+1], s.refine(chain[i].mark(j, i)), i+1); image != nil {
 				g.generators = append(g.generators, image)
-				orbit.mergeImages(image)
+				mergeOrbits(orbit, image)
 			}
 		}
 	}

@@ -3,6 +3,8 @@ package symmetry
 import (
 	"iter"
 	"math/big"
+
+	"molly/internal/base/unionfind"
 )
 
 // Group is a group of symmetries of a program.
@@ -51,14 +53,14 @@ func (g *Group) Interchangeable() [][]string {
 
 // Orbits returns the orbits of the nodes, including singletons. Sets and nodes are sorted.
 func (g *Group) Orbits() [][]string {
-	orbit := newUnion(len(g.nodes))
+	orbit := unionfind.Sets[int]{}
 	for _, image := range g.generators {
-		orbit.mergeImages(image)
+		mergeOrbits(orbit, image)
 	}
 	blocks := make([][]string, 0, len(g.nodes))
 	at := map[int]int{}
 	for i, name := range g.nodes {
-		first := orbit.find(i)
+		first := orbit.Find(i)
 		if first == i {
 			at[i] = len(blocks)
 			blocks = append(blocks, nil)
@@ -93,15 +95,15 @@ func (g *Group) blocks(first []int) [][]string {
 func (g *Group) Order() *big.Int {
 	order := big.NewInt(1)
 	for i := range g.nodes {
-		orbit := newUnion(len(g.nodes))
+		orbit := unionfind.Sets[int]{}
 		for _, image := range g.generators {
 			if fixes(image, i) {
-				orbit.mergeImages(image)
+				mergeOrbits(orbit, image)
 			}
 		}
 		size := 0
 		for j := range g.nodes {
-			if orbit.find(j) == orbit.find(i) {
+			if orbit.Find(j) == orbit.Find(i) {
 				size++
 			}
 		}
@@ -141,32 +143,10 @@ func Orbit[T any](g *Group, x T, apply func(Permutation, T) T, key func(T) strin
 	}
 }
 
-// union is a union-find structure. The smallest member represents each set.
-type union []int
-
-func newUnion(n int) union {
-	u := make(union, n)
-	for i := range u {
-		u[i] = i
-	}
-	return u
-}
-
-func (u union) find(i int) int {
-	for u[i] != i {
-		u[i] = u[u[i]]
-		i = u[i]
-	}
-	return i
-}
-
-func (u union) merge(i, j int) {
-	i, j = u.find(i), u.find(j)
-	u[max(i, j)] = min(i, j)
-}
-
-func (u union) mergeImages(image []int) {
+// mergeOrbits joins each node with its image. The smallest node represents each orbit.
+func mergeOrbits(orbits unionfind.Sets[int], image []int) {
 	for from, to := range image {
-		u.merge(from, to)
+		i, j := orbits.Find(from), orbits.Find(to)
+		orbits.Union(max(i, j), min(i, j))
 	}
 }
