@@ -17,7 +17,7 @@ func (t *theory) uniqueKeys() [][]int {
 	p, x := t.program, t.free()
 	for id, r := range p.Relations {
 		x.keys[id], x.unfolded[id] = r.Key, t.derived[id] && r.Key == nil
-		if r.Name == p.LocalTime { // a node has one clock
+		if r.Name == p.LocalTime || RelID(id) == p.Now { // a node has one clock
 			x.keys[id], x.unfolded[id] = []int{0}, false
 		}
 		for _, rule := range t.rules[id] {

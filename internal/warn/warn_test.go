@@ -212,3 +212,14 @@ func TestAProofTellsASequenceFromAnEndlessRetry(t *testing.T) {
 		}
 	}
 }
+
+// No proof could exclude such a conflict, because old times have one image.
+func TestADeadlineFromTheClockNeedsNoSearchForConflicts(t *testing.T) {
+	const renewal = `persistent until(N, T) key(N); may renew("a")@1..; may extend("a")@1..; never(N) :- until(N, 0);
+		until(N, T + 4)@next :- renew(N), now(N, T);`
+	for more, want := range map[string]int{"": 0, `until(N, T + 8)@next :- extend(N), now(N, T);`: 1} {
+		if got := parse(t, renewal+more).Datalog().DoubtfulKeys(); len(got) != want {
+			t.Errorf("with %q, the doubtful keys are %v; want %d", more, got, want)
+		}
+	}
+}
