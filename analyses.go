@@ -241,22 +241,22 @@ func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 	if len(q.Program.Selected()) > 0 {
 		return nil, errors.New("a journal cannot record a selection of invariants")
 	}
-	constants := ""
+	var constants strings.Builder
 	ctx, p := context.Background(), q.Program.Program
 	_, overridden := certify.Constants(p) // the source digest does not cover these
 	for _, k := range overridden {
-		constants += " " + k
+		constants.WriteString(" " + k)
 	}
 	about := sweep.Subject{
-		Program: certify.Identity(p) + constants, Nodes: q.Nodes, Outcomes: q.Outcomes,
+		Program: certify.Identity(p) + constants.String(), Nodes: q.Nodes, Outcomes: q.Outcomes,
 		LanguageChanged: legacy.Language1.Affects(ctx, p, q.Spec), Revision: legacy.JournalRevision(ctx, p),
 		CellRevision: func(s Spec) int { return legacy.CellRevision(ctx, p, s) },
 	}
 	for _, digest := range legacy.Digests(p) {
-		about.Aliases = append(about.Aliases, digest+constants)
+		about.Aliases = append(about.Aliases, digest+constants.String())
 	}
 	if old := legacy.Archived(ctx, p); old != nil {
-		about.Superseded = certify.Identity(old) + constants
+		about.Superseded = certify.Identity(old) + constants.String()
 	}
 	j, err := sweep.OpenJournal(name, about)
 	var wrong *sweep.JournalError

@@ -110,8 +110,7 @@ func (s Sources) programs(ctx context.Context, files []string) []string {
 // load is like Load, but returns an invalid program as diagnostics instead of an error.
 func (s Sources) load(ctx context.Context, files []string) (*Program, dedalus.Diagnostics, error) {
 	p, err := s.Load(ctx, files...)
-	var wrong *LoadError
-	if errors.As(err, &wrong) {
+	if wrong, ok := errors.AsType[*LoadError](err); ok {
 		return nil, wrong.Diagnostics, nil
 	}
 	return p, nil, err

@@ -37,7 +37,7 @@ func TestIgnore(t *testing.T) {
 			before, list, found := strings.Cut(line, "// want ")
 			lines = append(lines, before)
 			if found {
-				for _, code := range strings.Split(list, ", ") {
+				for code := range strings.SplitSeq(list, ", ") {
 					want = append(want, fmt.Sprint(i+1, " ", code))
 				}
 			}

@@ -84,7 +84,7 @@ func (p *Program) writeSources(b *strings.Builder) {
 func (p *Program) namesakes(s Source) map[string]string {
 	renamed := map[string]string{}
 	for _, other := range p.sources {
-		for _, name := range strings.Fields(other.confined) {
+		for name := range strings.FieldsSeq(other.confined) {
 			if !s.bundled || other.Name == s.Name || protocols.Imports(s.Name, name) {
 				continue
 			}

@@ -108,8 +108,7 @@ func (s *Settings) Set(key, value string) error {
 		setting.Set(s, k.Field, b != k.Negated)
 	default:
 		if err := s.setText(k, value); err != nil {
-			var known *ValueError
-			if errors.As(err, &known) {
+			if known, ok := errors.AsType[*ValueError](err); ok {
 				known.Key, known.Value = key, value
 				return known
 			}

@@ -1,5 +1,7 @@
 package eval
 
+import "slices"
+
 import "molly/eval/circuit"
 
 // Gaussian elimination over a closed semiring (Kleene's algorithm; Lehmann, "Algebraic structures
@@ -71,8 +73,8 @@ func (e *elimination) solve() []circuit.Lit {
 		order = append(order, p)
 	}
 	values := make([]circuit.Lit, len(e.base))
-	for k := len(order) - 1; k >= 0; k-- {
-		p := order[k]
+	for _, p := range slices.Backward(order) {
+
 		or := e.base[p]
 		for _, c := range e.row[p] { // these unknowns were eliminated after p, so they are already solved
 			or = append(or, e.machine.circuit.And(e.merged(&e.cells[c].or), values[e.cells[c].j]))

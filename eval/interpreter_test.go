@@ -1,6 +1,7 @@
 package eval_test
 
 import (
+	"maps"
 	"math/big"
 	"strconv"
 	"strings"
@@ -394,9 +395,7 @@ func (e *interpreter) solve(body []dlLiteral, b dlBinding, yield func(dlBinding)
 func (e *interpreter) match(l dlLiteral, rows map[string][]datalog.Value, b dlBinding, yield func(dlBinding)) {
 	for _, row := range rows {
 		with := dlBinding{}
-		for name, v := range b {
-			with[name] = v
-		}
+		maps.Copy(with, b)
 		fits := true
 		for i, t := range l.args {
 			switch {
@@ -420,9 +419,7 @@ func (e *interpreter) equate(variable, value dlTerm, rest []dlLiteral, b dlBindi
 		return
 	}
 	with := dlBinding{variable.name: v}
-	for name, v := range b {
-		with[name] = v
-	}
+	maps.Copy(with, b)
 	e.solve(rest, with, yield)
 }
 

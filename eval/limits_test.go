@@ -131,8 +131,7 @@ func TestLimitOfRows(t *testing.T) {
 	runtime.ReadMemStats(&before)
 	_, err = ev.Space(context.Background(), failure.Spec{EOT: 3, EFF: 2})
 	runtime.ReadMemStats(&after)
-	var limit *eval.LimitError
-	if !errors.As(err, &limit) {
+	if _, ok := errors.AsType[*eval.LimitError](err); !ok {
 		t.Fatalf("error %v, want a limit", err)
 	}
 	if used := (after.TotalAlloc - before.TotalAlloc) >> 20; used > 12 {

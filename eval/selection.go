@@ -64,7 +64,7 @@ func (m *machine) rivalsOf(s *choicePoint) *table {
 		}
 	}
 	m.tick(options.n)
-	rivals := &table{tupleSet: tupleSet{arity: options.arity}}
+	rivals := &table{arity: options.arity}
 	for _, i := range slices.Concat(smallest, named) {
 		if i < 0 {
 			continue

@@ -15,7 +15,7 @@ func (l *Lineage) numbered(i int) *table {
 func (l *Lineage) sparseTable(i int) *table {
 	if l.sparse[i] == nil {
 		arity := l.program.Relations[i%len(l.program.Relations)].Arity()
-		l.sparse[i] = &table{number: int32(i), tupleSet: tupleSet{arity: arity}}
+		l.sparse[i] = &table{number: int32(i), arity: arity}
 	}
 	return l.sparse[i]
 }

@@ -229,8 +229,7 @@ func (s *Stepper) begin(ctx context.Context, time int) error {
 func (s *Stepper) failed() error {
 	m := s.machine
 	if m.err != nil {
-		var limit *LimitError
-		if errors.As(m.err, &limit) {
+		if limit, ok := errors.AsType[*LimitError](m.err); ok {
 			limit.Time = s.clock.present
 		}
 		return m.err

@@ -197,8 +197,7 @@ func TestStepsAreARun(t *testing.T) {
 		r := rand.New(rand.NewPCG(s, 11))
 		task := randprog.NewTask(r, randprog.Options{}, 5000)
 		stepper, err := eval.NewStepper(task.Program, task.Nodes, eval.Options{MaxFacts: 300_000})
-		var remote *eval.RemoteRuleError
-		if errors.As(err, &remote) {
+		if _, ok := errors.AsType[*eval.RemoteRuleError](err); ok {
 			continue
 		}
 		if err != nil {

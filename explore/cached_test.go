@@ -148,7 +148,7 @@ func randomSpace(r *rand.Rand, checker string, adapt func(*node.System)) *Space 
 	s, kind := y.system(node.Order(r.IntN(2))), r.IntN(4)
 	s.Rounds = 2
 	s.New = func(i int) node.Node {
-		n := hidden{toyNode: toyNode{table: y.tables[i]}, random: kind == 1}
+		n := hidden{table: y.tables[i], random: kind == 1}
 		if checker == "operations" {
 			f := []string{history.Read, history.Write}[i%2]
 			n.ops = []history.Event{{Type: history.Invoke, F: f, Value: json.RawMessage("1")}, {Type: history.OK}}

@@ -36,7 +36,7 @@ func lockstep(r *rand.Rand, y *toy) *Space {
 	s := &Space{System: y.system(node.Order(r.IntN(2))), Ordered: r.IntN(2) == 0, Fires: []Fires{{Node: -1, Most: 1 + r.IntN(2)}}, Lockstep: true}
 	s.Externals = slices.DeleteFunc(y.outside(r), func(a node.Action) bool { return a.Kind != node.Command })
 	s.System.Commute = func(a, b *node.Item) bool { return !a.Timer && !b.Timer }
-	s.System.New = func(i int) node.Node { return &inbox{toyNode: toyNode{table: y.tables[i]}} }
+	s.System.New = func(i int) node.Node { return &inbox{table: y.tables[i]} }
 	return s
 }
 

@@ -165,7 +165,7 @@ func TestDefineAppliesToProgram(t *testing.T) {
 	const program = `// molly: eot=3 eff=0
 include "consensus/election";`
 	s := session(t, bounded, nil)
-	for _, tool := range strings.Fields("lint verify prove coverage repair run explain") {
+	for tool := range strings.FieldsSeq("lint verify prove coverage repair run explain") {
 		text, _, _ := call(t, s, tool, map[string]any{"program": program, "define": []string{"MaxTrem=3"}})
 		if !strings.Contains(text, "MaxTerm") {
 			t.Errorf("%s with a misspelled constant: got %s, want a hint with MaxTerm", tool, text)

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"molly/dedalus"
-	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/provenance"
@@ -117,7 +116,7 @@ func TestRefusals(t *testing.T) {
 	if _, err := provenance.Explain(ctx, run, other, late); err == nil || !strings.Contains(err.Error(), "⟨2,0,0⟩") {
 		t.Errorf("the space of another specification is taken: %v", err)
 	}
-	if _, err := provenance.Explain(ctx, run, nil, provenance.Goal{Fact: datalog.Fact{Relation: 99}}); err == nil {
+	if _, err := provenance.Explain(ctx, run, nil, provenance.Goal{Relation: 99}); err == nil {
 		t.Error("a goal of no relation is taken")
 	}
 	ended, cancel := context.WithCancel(ctx)

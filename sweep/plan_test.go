@@ -29,7 +29,7 @@ func TestRun(t *testing.T) {
 			t.Fatal(err)
 		}
 		plan := sweep.Plan{
-			Options: sweep.Options{MaxEOT: 4, MaxCrashes: 1, Verify: verify.Options{Nodes: nodes}}, Grid: grid, Variants: variants, Journal: j,
+			MaxEOT: 4, MaxCrashes: 1, Verify: verify.Options{Nodes: nodes}, Grid: grid, Variants: variants, Journal: j,
 		}
 		var told, want []string
 		r, err := sweep.Run(t.Context(), p, plan, func(e sweep.Event) {

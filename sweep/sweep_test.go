@@ -80,8 +80,7 @@ func compareGrid(t *testing.T, p *datalog.Program, o sweep.Options) (answers map
 				spec := o.Verify.Spec
 				spec.EOT, spec.EFF, spec.Crashes, spec.Restarts = eot, eff, crashes, min(spec.Restarts, crashes)
 				want, err := alone(p, o, spec)
-				var limit *eval.LimitError
-				if errors.As(err, &limit) {
+				if _, ok := errors.AsType[*eval.LimitError](err); ok {
 					return answers
 				}
 				if err != nil || i >= len(text) || text[i] != want {

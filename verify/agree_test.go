@@ -74,8 +74,7 @@ func compareStrategies(t randprog.Task, outcomes Outcomes, width int, backend so
 		diff += check(s.String()+" --all", all, o)
 	}
 	tally, err := Count(ctx, t.Program, o, 0)
-	var limit *eval.LimitError
-	if errors.As(err, &limit) {
+	if _, ok := errors.AsType[*eval.LimitError](err); ok {
 		return judge, diff, true
 	}
 	return judge, diff + countDiffers(judge, tally, all, err), gaveUp

@@ -41,9 +41,7 @@ func certificate(
 	}
 	_, constants := certify.Constants(p)
 	c := &certify.Certificate{
-		Question: certify.Question{
-			Program: certify.Identity(p), Constants: constants, Nodes: v.Nodes, Spec: v.Spec, Outcomes: certify.AllOutcomes,
-		},
+		Program: certify.Identity(p), Constants: constants, Nodes: v.Nodes, Spec: v.Spec, Outcomes: certify.AllOutcomes,
 		Invariant: certify.InvariantOf(p.Datalog()), Verdict: string(v.Kind),
 		// A `never` invariant applies to every execution, so it is not marked as vacuous.
 		Vacuous: !v.Owed.FailureFree && p.Datalog().Never == datalog.NoRelation,
@@ -142,8 +140,7 @@ func prove(
 
 // invalidProofAsInternal converts a rejection by the proof checker to an InternalError.
 func invalidProofAsInternal(err error) error {
-	var invalid *certify.InvalidError
-	if errors.As(err, &invalid) {
+	if invalid, ok := errors.AsType[*certify.InvalidError](err); ok {
 		return &InternalError{"the solver's proof is invalid: " + invalid.Text}
 	}
 	return err

@@ -36,8 +36,7 @@ func TestCountAgrees(t *testing.T) {
 		}
 		rates := bdd.Rates{Loss: big.NewRat(int64(r.IntN(11)), 10), Crash: big.NewRat(int64(r.IntN(6)), 5)}
 		tally, err := Count(context.Background(), task.Program, o, 0)
-		var limit *eval.LimitError
-		if errors.As(err, &limit) {
+		if _, ok := errors.AsType[*eval.LimitError](err); ok {
 			gaveUp++
 			continue
 		}

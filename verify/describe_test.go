@@ -31,17 +31,17 @@ func TestDescribe(t *testing.T) {
 	both.Never = q
 	inputs := Owed{UnderFaults: true, First: failure.Scenario{failure.Choose("q", 1, 1)}}
 	for want, got := range map[string]string{
-		`pre("a", 1) holds, post("a", 1) does not`:                                                                                      Violation{Fact: datalog.Fact{Relation: invariant.Post, Args: tuple, Time: 3}}.Describe(invariant),
-		`p("a", 1) is missing, but holds in the failure-free run`:                                                                       Violation{Fact: datalog.Fact{Relation: relation(kept, "p"), Args: tuple, Time: 3}}.Describe(kept),
+		`pre("a", 1) holds, post("a", 1) does not`:                                                                                      Violation{Relation: invariant.Post, Args: tuple, Time: 3}.Describe(invariant),
+		`p("a", 1) is missing, but holds in the failure-free run`:                                                                       Violation{Relation: relation(kept, "p"), Args: tuple, Time: 3}.Describe(kept),
 		"pre and post are checked at time 3 only":                                                                                       DescribeJudged(invariant, 3),
 		"persistent relations are checked at time 3 only":                                                                               DescribeJudged(kept, 3),
 		"pre is empty in every admissible execution":                                                                                    AllRuns.DescribeVacuous(invariant),
 		"pre and post are checked at time 3 only: earlier tuples of p are ignored.":                                                     Unseen{Forgotten: []datalog.RelID{p}}.Describe(invariant, 3)[0],
 		"pre and post are checked at time 3 only: tuples retracted earlier by p and q (through notin) are ignored.":                     Unseen{TakenBack: []datalog.RelID{p, q}}.Describe(invariant, 3)[0],
 		"no persistent relation has a tuple in the failure-free run":                                                                    FailureFree.DescribeVacuous(kept),
-		`p("a", 1) holds at time 2`:                                                                                                     Violation{Fact: datalog.Fact{Relation: never.Never, Args: tuple, Time: 2}}.Describe(&never),
-		`q("a", 1) holds at time 2`:                                                                                                     Violation{Fact: datalog.Fact{Relation: q, Args: tuple, Time: 2}}.Describe(&both),
-		`pre("a", 1) holds at time 3, post("a", 1) does not`:                                                                            Violation{Fact: datalog.Fact{Relation: both.Post, Args: tuple, Time: 3}}.Describe(&both),
+		`p("a", 1) holds at time 2`:                                                                                                     Violation{Relation: never.Never, Args: tuple, Time: 2}.Describe(&never),
+		`q("a", 1) holds at time 2`:                                                                                                     Violation{Relation: q, Args: tuple, Time: 2}.Describe(&both),
+		`pre("a", 1) holds at time 3, post("a", 1) does not`:                                                                            Violation{Relation: both.Post, Args: tuple, Time: 3}.Describe(&both),
 		"never is checked at every time":                                                                                                DescribeJudged(&never, 3),
 		"never is checked at every time, pre and post at time 3 only":                                                                   DescribeJudged(&both, 3),
 		"in every admissible execution, each never rule has a premise that matches no tuple":                                            FailureFree.DescribeVacuous(&never),
@@ -53,7 +53,7 @@ func TestDescribe(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
-	goals := Goals([]Violation{{Fact: datalog.Fact{Relation: p, Args: tuple, Time: 3}}})
+	goals := Goals([]Violation{{Relation: p, Args: tuple, Time: 3}})
 	if len(goals) != 1 || invariant.FormatFact(goals[0].Fact) != `p("a", 1)@3` {
 		t.Errorf("%v", goals)
 	}

@@ -74,7 +74,7 @@ func (c *sheetCase) specification(text string) failure.Spec {
 	spec := failure.Spec{Inputs: c.spec.Inputs}
 	numbers, more, _ := strings.Cut(strings.TrimSuffix(text, "⟩"), "; ")
 	_, err := fmt.Sscanf(numbers, "⟨%d,%d,%d", &spec.EOT, &spec.EFF, &spec.Crashes)
-	for _, word := range strings.Split(more, ", ") {
+	for word := range strings.SplitSeq(more, ", ") {
 		key, value, _ := strings.Cut(strings.Replace(word, "faults ≤", "faults", 1), " ")
 		number, _ := strconv.Atoi(value)
 		switch key {
@@ -201,7 +201,7 @@ func (c *sheetCase) fault(letter string, fields []string, input string) (failure
 func (c *sheetCase) values(text string) []datalog.Value {
 	c.t.Helper()
 	var list []datalog.Value
-	for _, s := range strings.Split(text, ",") {
+	for s := range strings.SplitSeq(text, ",") {
 		s = strings.TrimSpace(s)
 		if n, err := strconv.ParseInt(s, 10, 64); err == nil {
 			list = append(list, datalog.Int(n))

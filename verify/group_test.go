@@ -41,8 +41,7 @@ func TestGroups(t *testing.T) {
 			o.Spec = wideSpec(r, p, o.Nodes, 500)
 		}
 		single, err := Verify(context.Background(), p, o)
-		var limit *eval.LimitError
-		if errors.As(err, &limit) {
+		if _, ok := errors.AsType[*eval.LimitError](err); ok {
 			continue
 		}
 		if err != nil {

@@ -35,8 +35,7 @@ func TestHorizons(t *testing.T) {
 					o.Spec = task.Spec
 					o.Spec.EOT, o.Spec.EFF, o.Spec.Crashes, o.Spec.Restarts = eot, eff, crashes, min(task.Spec.Restarts, crashes)
 					alone, aloneErr := Verify(ctx, task.Program, o)
-					var limit *eval.LimitError
-					if errors.As(aloneErr, &limit) {
+					if _, ok := errors.AsType[*eval.LimitError](aloneErr); ok {
 						continue
 					}
 					shared, sharedErr := h.Verify(ctx, o.Spec)

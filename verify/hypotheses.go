@@ -244,8 +244,7 @@ func (h *hazardBuilder) cuts(l circuit.Lit, faults int) (*big.Int, error) {
 			return byFaults[faults], nil
 		}
 	}
-	var large *bdd.TooLargeError
-	if errors.As(err, &large) {
+	if _, ok := errors.AsType[*bdd.TooLargeError](err); ok {
 		return nil, nil
 	}
 	return nil, err

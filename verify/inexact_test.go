@@ -35,8 +35,7 @@ func TestNegationIgnored(t *testing.T) {
 		task := randprog.NewTask(r, o, 300)
 		options := Options{Spec: task.Spec, Nodes: task.Nodes, Strategy: LDFI, MaxFacts: 300_000, Outcomes: Outcomes(r.IntN(4) / 3)}
 		exact, err := Verify(ctx, task.Program, options)
-		var limit *eval.LimitError
-		if errors.As(err, &limit) {
+		if _, ok := errors.AsType[*eval.LimitError](err); ok {
 			continue
 		}
 		if err != nil {

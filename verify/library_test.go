@@ -32,8 +32,7 @@ func TestCountLibrary(t *testing.T) {
 			t.Fatal(err)
 		}
 		tally, err := Count(context.Background(), p.Datalog(), o, 200_000)
-		var large *bdd.TooLargeError
-		if errors.As(err, &large) {
+		if _, ok := errors.AsType[*bdd.TooLargeError](err); ok {
 			t.Logf("%s: %v", entry.Name, err)
 			continue
 		}

@@ -74,8 +74,7 @@ func reaches(task randprog.Task, about datalog.RelID) (got, want reaching, probl
 		return got, want, err.Error()
 	}
 	reach, err := w.Reach(ctx)
-	var limit *eval.LimitError
-	if errors.As(err, &limit) {
+	if _, ok := errors.AsType[*eval.LimitError](err); ok {
 		return got, want, "too large"
 	}
 	if err != nil {

@@ -175,8 +175,7 @@ func roleProblem(task randprog.Task, o Options) (string, []RuleRole) {
 	if err == nil {
 		err = s.ground(free)
 	}
-	var limit *eval.LimitError
-	if errors.As(err, &limit) {
+	if _, ok := errors.AsType[*eval.LimitError](err); ok {
 		return "too large", nil
 	}
 	if err != nil {

@@ -161,8 +161,7 @@ func TestOwed(t *testing.T) {
 		for _, s := range []Strategy{Exhaustive, Symbolic, LDFI} {
 			o.Strategy = s
 			v, err := Verify(ctx, task.Program, o)
-			var limit *eval.LimitError
-			if errors.As(err, &limit) {
+			if _, ok := errors.AsType[*eval.LimitError](err); ok {
 				continue
 			}
 			if err != nil {

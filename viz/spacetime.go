@@ -102,11 +102,12 @@ func newDiagram(t Trace) *diagram {
 const margin = "%4s  "
 
 func (d *diagram) heading() {
-	line := fmt.Sprintf(margin, "time")
+	var line strings.Builder
+	line.WriteString(fmt.Sprintf(margin, "time"))
 	for _, n := range d.Nodes {
-		line += n + strings.Repeat(" ", d.width-runewidth.StringWidth(n))
+		line.WriteString(n + strings.Repeat(" ", d.width-runewidth.StringWidth(n)))
 	}
-	d.line(line)
+	d.line(line.String())
 }
 
 func (d *diagram) line(s string) {

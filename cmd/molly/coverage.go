@@ -74,7 +74,7 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 	shown, cancel := process.Late(c.Context())
 	defer cancel()
 	f.page.coverage, f.page.cachedOnly = r, limit != nil
-	result := verification.Result{Search: text.Search{Verdict: r.Verdict, Choice: e.Choice}, Question: e.Question}
+	result := verification.Result{Verdict: r.Verdict, Choice: e.Choice, Question: e.Question}
 	if err := cmp.Or(err, f.page.write(shown, e, f.options, result, &sample.Log{Limit: f.page.limit})); err != nil {
 		return err
 	}

@@ -151,7 +151,7 @@ func requiredPost(run *eval.Run, time int) (last provenance.Goal, found bool) {
 	if !verification.HasPost(p) {
 		return last, false
 	}
-	all := provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Time: time}}
+	all := provenance.Goal{Relation: p.Post, Time: time}
 	all.Args = make([]datalog.Value, p.Relations[p.Post].Arity())
 	for _, tuple := range all.Matches(run) {
 		post := provenance.Goal{Fact: tuple}

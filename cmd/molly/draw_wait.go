@@ -16,7 +16,6 @@ import (
 	"molly/internal/decide"
 	"molly/internal/decide/conclusion"
 	"molly/provenance"
-	"molly/verify"
 )
 
 // endedWait is a run in which a wait ends.
@@ -112,7 +111,7 @@ func (s *waitSearch) find(
 	problem := decide.Problem{
 		Program: s.program.Datalog(),
 		OpenEOT: cmp.Or(s.options.EOT, stated.EOT) == nil, OpenEFF: cmp.Or(s.options.EFF, stated.EFF) == nil,
-		Options: verify.Options{Spec: q.Spec, Nodes: q.Nodes, MaxFacts: q.MaxFacts},
+		Spec: q.Spec, Nodes: q.Nodes, MaxFacts: q.MaxFacts,
 	}
 	w := decide.SampleTuple(ctx, problem, s.ended, len(given) == 0 && !failureFree)
 	if w == nil {
@@ -130,7 +129,7 @@ func (s *waitSearch) minimize(ctx context.Context, supplied, given []failure.Fau
 	}
 	ctx, cancel := meter.WithLimit(ctx, witnessShrinkWork)
 	defer cancel()
-	for i := len(supplied) - 1; i >= 0; i-- {
+	for i := range slices.Backward(supplied) {
 		others := slices.Delete(slices.Clone(supplied), i, i+1)
 		if smaller, _ := s.try(ctx, slices.Concat(others, given)); smaller != nil {
 			found, supplied = smaller, others
@@ -185,7 +184,7 @@ func (s *waitSearch) longestWait(run *eval.Run) (end datalog.Fact, found bool) {
 			if slices.Equal(tuple.Args, s.wanted) {
 				return tuple, true
 			}
-			waiting := provenance.Goal{Fact: datalog.Fact{Relation: s.wait, Args: tuple.Args, Time: time - 1}}
+			waiting := provenance.Goal{Relation: s.wait, Args: tuple.Args, Time: time - 1}
 			key := fmt.Sprint(tuple.Args)
 			if rounds := time - holdsSince(run, waiting); rounds > longest && !seen[key] {
 				end, longest = tuple, rounds

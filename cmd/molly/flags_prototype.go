@@ -45,10 +45,10 @@ func (t *tool) flagError(c *cobra.Command, err error) error {
 	if c.HasParent() || !slices.ContainsFunc(t.args, isSpec) {
 		return prototypeFlags.Mistake(c, err)
 	}
-	var arguments string
+	var arguments strings.Builder
 	for _, arg := range t.args {
-		arguments += " " + quote(arg)
+		arguments.WriteString(" " + quote(arg))
 	}
 	return usageError("a command is missing\nTo search for a counterexample: molly verify%s\n"+
-		"To write an HTML report with diagrams: molly report%[1]s", arguments)
+		"To write an HTML report with diagrams: molly report%[1]s", arguments.String())
 }

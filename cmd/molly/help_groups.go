@@ -66,7 +66,7 @@ func groupHelp(root *cobra.Command) {
 		commands[c.Name()] = c
 	}
 	for _, g := range flagGroups {
-		for _, name := range strings.Fields(g.commands) {
+		for name := range strings.FieldsSeq(g.commands) {
 			if c := commands[name]; c != nil {
 				usage.Flags(c, g.title, strings.Fields(g.flags)...)
 			}

@@ -20,7 +20,7 @@ func TestHelpTexts(t *testing.T) {
 		if !strings.HasPrefix(c.Example, "  ") {
 			t.Errorf("%s has no examples", name)
 		}
-		for _, line := range strings.Split(c.Long+"\n"+c.UsageString(), "\n") {
+		for line := range strings.SplitSeq(c.Long+"\n"+c.UsageString(), "\n") {
 			if n := len([]rune(line)); n > 120 {
 				t.Errorf("the help of %s has a line of %d characters: %s", name, n, line)
 			}
@@ -47,7 +47,7 @@ func TestHelpGroups(t *testing.T) {
 	root.InitDefaultHelpCmd()
 	listed := map[string]bool{}
 	for _, g := range commandGroups {
-		for _, name := range strings.Fields(g.commands) {
+		for name := range strings.FieldsSeq(g.commands) {
 			listed[name] = true
 			if findCommand(root, name) == nil {
 				t.Errorf("group %q: unknown command %s", g.title, name)
@@ -60,7 +60,7 @@ func TestHelpGroups(t *testing.T) {
 		}
 	}
 	for _, g := range flagGroups {
-		for _, flag := range strings.Fields(g.flags) {
+		for flag := range strings.FieldsSeq(g.flags) {
 			has := func(name string) bool { return findCommand(root, name).Flag(flag) != nil }
 			if !slices.ContainsFunc(strings.Fields(g.commands), has) {
 				t.Errorf("group %q: unknown flag --%s", g.title, flag)

@@ -28,7 +28,7 @@ func (t *tool) detached() func() *tool {
 	output := cli.Output{Format: t.Output.Format, Werror: t.Output.Werror}
 	return func() *tool {
 		quiet := process.New(name, nil, io.Discard, io.Discard)
-		return &tool{Tool: cli.Tool{Process: quiet, About: about, Output: output}, style: style}
+		return &tool{Process: quiet, About: about, Output: output, style: style}
 	}
 }
 

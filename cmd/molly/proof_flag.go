@@ -133,7 +133,7 @@ func proofProblem(p *molly.Program, o molly.Options, use proofUse) (decide.Probl
 		if err != nil {
 			return decide.Problem{}, err
 		}
-		problem = &decide.Problem{Program: p.Datalog(), Options: verify.Options{Spec: given.Spec, Nodes: given.Nodes}}
+		problem = &decide.Problem{Program: p.Datalog(), Spec: given.Spec, Nodes: given.Nodes}
 	}
 	problem.Outcomes = o.Outcomes
 	if use == ownRow {

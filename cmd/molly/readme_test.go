@@ -297,7 +297,7 @@ func TestDocumentedCommands(t *testing.T) {
 	var tables strings.Builder
 	for _, g := range commandGroups {
 		fmt.Fprintf(&tables, "\n### %s\n\n| Command | Purpose |\n|---|---|\n", g.title)
-		for _, name := range strings.Fields(g.commands) {
+		for name := range strings.FieldsSeq(g.commands) {
 			fmt.Fprintf(&tables, "| `molly %s` | %s |\n", name, findCommand(root, name).Short)
 		}
 	}

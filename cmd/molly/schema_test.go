@@ -188,7 +188,7 @@ func TestOutputFitsSchema(t *testing.T) {
 		}
 	}
 	j.run(t, "protocols list consensus --json")
-	for _, command := range strings.Split(strings.TrimSpace(unusual), "\n") {
+	for command := range strings.SplitSeq(strings.TrimSpace(unusual), "\n") {
 		j.run(t, command)
 	}
 	// These keys depend on the build or on timing.
@@ -198,12 +198,12 @@ func TestOutputFitsSchema(t *testing.T) {
 	late := wire.NewTest([]expect.Tested{{
 		File: &expect.File{Name: "late.ded"},
 		Results: []expect.Result{
-			{Expectation: expect.Expectation{Nodes: []string{"a"}, Verdict: expect.Certified}, NotReached: true},
-			{Expectation: expect.Expectation{Nodes: []string{"a"}, Verdict: expect.Certified}, Undecided: time.Second, Certificate: expect.Certificate{File: "certificates/late/4-2-0.cert"}},
+			{Nodes: []string{"a"}, Verdict: expect.Certified, NotReached: true},
+			{Nodes: []string{"a"}, Verdict: expect.Certified, Undecided: time.Second, Certificate: expect.Certificate{File: "certificates/late/4-2-0.cert"}},
 		},
 	}}, nil)
 	j.encode(t, "replay", nodejson.NewReplay([]*replay.Result{{
-		File:       replay.File{Name: "a.trace", Trace: &trace.Trace{Header: trace.Header{System: "lock", Expect: trace.ExpectNone}, Records: []trace.Record{{N: 0}}}},
+		Name: "a.trace", Trace: &trace.Trace{System: "lock", Expect: trace.ExpectNone, Records: []trace.Record{{N: 0}}},
 		Status:     replay.Differs,
 		Difference: &trace.Difference{N: 0, What: "the type", Recorded: "Lock", Now: "Unlock"}, Skipped: 1, Accepted: true,
 	}}))
@@ -230,7 +230,7 @@ func TestOutputFitsSchema(t *testing.T) {
 		ClockProbed: true,
 	}, "certified", "", "unordered links", []string{"lock"}))
 	j.encode(t, "minimize", nodejson.NewMinimize("long.trace", "", &reduce.Result{
-		Trace: &trace.Trace{Header: trace.Header{Nodes: []string{"a"}}, Records: []trace.Record{{Do: node.Start, Node: "a"}}}, Violation: &other,
+		Trace: &trace.Trace{Nodes: []string{"a"}, Records: []trace.Record{{Do: node.Start, Node: "a"}}}, Violation: &other,
 		Stages: []reduce.Stage{{Name: "initial"}}, Pace: []reduce.Pace{{}}, Left: []reduce.Left{{Violation: &other}},
 	}))
 	// These need a large spec.

@@ -82,9 +82,9 @@ func (o outcomes) judged() []expect.Judged {
 	all := expect.Judge(o.tested)
 	for _, r := range o.replayed {
 		all = append(all, expect.Judged{
-			Known: expect.Known{File: filepath.ToSlash(r.Name), Name: traceEntry, Program: r.Hash, Verdict: expect.Verdict(r.Status)},
-			Pos:   datalog.Position{File: r.Name, Line: r.Line(), Column: 1},
-			Open:  r.Status == replay.Unreadable || r.Status == replay.NotReached,
+			File: filepath.ToSlash(r.Name), Name: traceEntry, Program: r.Hash, Verdict: expect.Verdict(r.Status),
+			Pos:  datalog.Position{File: r.Name, Line: r.Line(), Column: 1},
+			Open: r.Status == replay.Unreadable || r.Status == replay.NotReached,
 		})
 	}
 	return all

@@ -40,7 +40,7 @@ type tool struct {
 
 func newTool(p *process.Process) *tool {
 	about := sariflog.Tool{Version: build().Version, Docs: docs, Shipped: isBundled}
-	t := &tool{Tool: cli.Tool{Process: p, About: about, PanicHint: howToReport}}
+	t := &tool{Process: p, About: about, PanicHint: howToReport}
 	t.style = text.Style{Colour: t.Colour(), Boxes: terminal.Dynamic(p.Stdout), Width: terminal.Width(p.Stdout)}
 	return t
 }

@@ -124,14 +124,14 @@ func (in accepted) check(command string, paths ...string) error {
 
 // namesakeAdvice lists the bundled specs that have a name, apart from their directory.
 func namesakeAdvice(command, name string) string {
-	var lines string
+	var lines strings.Builder
 	for _, p := range protocols.All() {
 		if strings.HasSuffix(p.Name, "/"+name) {
-			lines += fmt.Sprintf("\n  molly %s %s  # %s", command, p.Name, p.Title)
+			lines.WriteString(fmt.Sprintf("\n  molly %s %s  # %s", command, p.Name, p.Title))
 		}
 	}
-	if lines == "" {
+	if lines.String() == "" {
 		return ""
 	}
-	return "\nFor a bundled spec of that name:" + lines
+	return "\nFor a bundled spec of that name:" + lines.String()
 }

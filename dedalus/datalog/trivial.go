@@ -224,7 +224,7 @@ func (t *tableau) dead(rules []*Rule) (Contradiction, bool) {
 	p, r := t.program, rules[0]
 	c := t.contradiction(r.Pos)
 	c.Premises = r.Body
-	for i := len(r.Body) - 1; i >= 0; i-- {
+	for i := range slices.Backward(r.Body) {
 		if fewer := slices.Delete(slices.Clone(c.Premises), i, i+1); refuted(t, r, fewer) {
 			c.Premises = fewer
 		}

@@ -89,7 +89,7 @@ func keeps(t *testing.T, text string) (formatted string, ok bool) {
 	if err != nil || twice != once {
 		t.Fatalf("%s\n---- becomes\n%s\n---- and then\n%s\n%v", text, once, cmp.Diff(strings.Split(once, "\n"), strings.Split(twice, "\n")), err)
 	}
-	for _, line := range strings.Split(once, "\n") {
+	for line := range strings.SplitSeq(once, "\n") {
 		line = strings.TrimSuffix(line, "\r")
 		if strings.TrimRight(line, " \t") != line && !strings.Contains(text, `"`) {
 			t.Fatalf("white space at the end of %q", line)

@@ -135,7 +135,7 @@ func (w *writer) breaksBeforeOr() bool {
 
 // groupWidth is the width of a parenthesis, of the elements that it encloses, and of the `),` after them.
 func groupWidth(rest []element) int {
-	open := element{Token: syntax.Token{Value: "("}, opens: true}
+	open := element{Value: "(", opens: true}
 	w := &writer{inBody: true, depth: 1, before: open, last: open}
 	n := len("(,")
 	for _, e := range rest {

@@ -12,8 +12,8 @@ const clockName = "clock"
 // New rewrites a program.
 func New(source *datalog.Program) *Program {
 	w := &rewriter{
-		Program: Program{Source: source, Datalog: datalog.NewProgram(), protocol: protocolRelations(source)},
-		taken:   map[string]bool{},
+		Source: source, Datalog: datalog.NewProgram(), protocol: protocolRelations(source),
+		taken: map[string]bool{},
 	}
 	for _, r := range source.Relations {
 		w.taken[r.Name] = true

@@ -20,7 +20,7 @@ type rewriting struct {
 
 // rewrite adds the rules that a rule becomes.
 func (w *rewriter) rewrite(r *datalog.Rule) {
-	rw := &rewriting{rewriter: w, Rule: Rule{Source: r}, taken: map[string]bool{}}
+	rw := &rewriting{rewriter: w, Source: r, taken: map[string]bool{}}
 	for _, v := range r.Vars {
 		rw.taken[v] = true
 	}

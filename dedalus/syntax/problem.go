@@ -149,8 +149,7 @@ func tooDeep(list []Token) *Problem {
 // from the preceding tokens.
 func (c *Clause) stopped(err error) *Problem {
 	stop := len(c.Tokens)
-	var perr participle.Error
-	if errors.As(err, &perr) {
+	if perr, ok := errors.AsType[participle.Error](err); ok {
 		for i, t := range c.Tokens {
 			if t.Pos == perr.Position() {
 				stop = i

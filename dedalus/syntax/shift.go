@@ -39,8 +39,8 @@ func (s shift) move(v reflect.Value) {
 			p.Offset += s.bytes
 			return
 		}
-		for i := range v.NumField() {
-			s.move(v.Field(i))
+		for _, field := range v.Fields() {
+			s.move(field)
 		}
 	}
 }

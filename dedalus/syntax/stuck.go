@@ -98,8 +98,8 @@ func (s stuck) inBody() bool {
 // opener returns the index of the innermost open parenthesis, or -1.
 func (s stuck) opener() int {
 	depth := 0
-	for i := len(s.before) - 1; i >= 0; i-- {
-		switch s.before[i].Value {
+	for i, v := range slices.Backward(s.before) {
+		switch v.Value {
 		case ")":
 			depth++
 		case "(":
@@ -125,8 +125,8 @@ func (s stuck) inGroup() bool {
 // afterComparison reports whether the current premise already has a comparison operator.
 func (s stuck) afterComparison() bool {
 	depth := 0
-	for i := len(s.before) - 1; i >= 0; i-- {
-		t := s.before[i]
+	for i, t := range slices.Backward(s.before) {
+
 		switch {
 		case t.Value == ")":
 			depth++

@@ -45,7 +45,7 @@ type Sweeper struct {
 
 // New returns a Sweeper for a circuit over the faults that spec allows.
 func New(c *circuit.Circuit, spec failure.Spec, nodes []string, ask Question) *Sweeper {
-	return &Sweeper{ask: ask, patterns: patterns{circuit: c, sampler: newSampler(spec, nodes)}}
+	return &Sweeper{ask: ask, circuit: c, sampler: newSampler(spec, nodes)}
 }
 
 // Complete reports, after Simulate, whether all admissible scenarios are simulated. If so, every

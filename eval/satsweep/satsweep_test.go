@@ -32,9 +32,9 @@ func (e *enumeration) some(_ context.Context, some []circuit.Lit) (failure.Scena
 	for _, part := range e.lanes() {
 		for _, l := range some {
 			if w := part.lanes.Holds(l); w != 0 {
-				for i := len(part.scenarios) - 1; i >= 0; i-- {
+				for i, v := range slices.Backward(part.scenarios) {
 					if w>>i&1 != 0 {
-						return part.scenarios[i], true, nil
+						return v, true, nil
 					}
 				}
 			}

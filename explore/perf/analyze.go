@@ -71,9 +71,7 @@ func newAnalysis(ctx context.Context, s *node.System, o Options) (*analysis, err
 		return nil, fmt.Errorf("invalid model: %w", err)
 	}
 	a := &analysis{
-		simulator: simulator{
-			system: s, model: o.Model, externals: externals, horizon: o.Horizon, maxEvents: o.Events,
-		},
+		system: s, model: o.Model, externals: externals, horizon: o.Horizon, maxEvents: o.Events,
 		ctx: ctx, options: o, coverage: node.NewCoverage(),
 		result: &Result{Nodes: s.Nodes, Condition: o.Until, Seed: o.Seed, Model: o.Model},
 	}

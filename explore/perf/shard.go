@@ -115,7 +115,7 @@ func (s summary) outcome() *outcome {
 			rearmed: sum.Rearmed, canceled: sum.Canceled, defaulted: sum.Defaulted,
 		}
 		for _, x := range sum.Tallies {
-			origin, sends := &eventType{label: x.Origin}, &eventType{typeKey: typeKey{name: x.Sends}}
+			origin, sends := &eventType{label: x.Origin}, &eventType{name: x.Sends}
 			t.tallies = append(t.tallies, tally{origin: origin, sends: sends, count: x.Count})
 		}
 		o.types[typeKey{name: t.label}] = t

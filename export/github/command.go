@@ -40,18 +40,19 @@ func command(b *strings.Builder, d dedalus.Diagnostic) {
 
 // message returns a diagnostic's text, without its source line.
 func message(d dedalus.Diagnostic) string {
-	text := d.Message
+	var text strings.Builder
+	text.WriteString(d.Message)
 	for _, n := range d.Notes {
-		text += "\n"
+		text.WriteString("\n")
 		if n.Pos.IsValid() {
-			text += n.Pos.String() + ": "
+			text.WriteString(n.Pos.String() + ": ")
 		}
-		text += "note: " + n.Text
+		text.WriteString("note: " + n.Text)
 	}
 	if d.Hint != "" {
-		text += "\nhint: " + d.Hint
+		text.WriteString("\nhint: " + d.Hint)
 	}
-	return text
+	return text.String()
 }
 
 var (

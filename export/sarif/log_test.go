@@ -71,16 +71,15 @@ post(M, N) :- got(M, N);
 		return datalog.Position{File: "spécs/my ask.ded", Line: line, Column: column}
 	}
 	list := []sarif.Finding{
-		{Diagnostic: dedalus.Diagnostic{
+		{
 			Severity: dedalus.Error, Code: "syntax", Message: "this is <no> clause & \"more\"", Pos: at(3, 7), Width: 4, Line: p.Line(at(3, 1)), Hint: "write `==`",
 			Notes: []dedalus.Note{{Pos: at(2, 1), Text: "declared here", Line: p.Line(at(2, 1))}, {Text: "nowhere"}},
-			Fixes: []dedalus.Fix{{Title: "write `==`", Edits: []dedalus.Edit{{Pos: at(3, 7), Width: 1, Text: "=="}, {Pos: at(4, 1), Text: "// "}, {Pos: datalog.Position{File: "b.ded", Line: 1, Column: 1}, Width: 3}}}},
-		}},
+			Fixes: []dedalus.Fix{{Title: "write `==`", Edits: []dedalus.Edit{{Pos: at(3, 7), Width: 1, Text: "=="}, {Pos: at(4, 1), Text: "// "}, {Pos: datalog.Position{File: "b.ded", Line: 1, Column: 1}, Width: 3}}}}},
 		{Diagnostic: dedalus.Warned("unused-flag", "--width has no effect here")},
-		{Diagnostic: dedalus.Diagnostic{Severity: dedalus.Warning, Code: "unread", Message: "nothing reads q", Width: 1, Pos: datalog.Position{File: "lib/q.ded", Line: 1, Column: 1}}},
+		{Severity: dedalus.Warning, Code: "unread", Message: "nothing reads q", Width: 1, Pos: datalog.Position{File: "lib/q.ded", Line: 1, Column: 1}},
 		{
-			Diagnostic: dedalus.Diagnostic{Severity: dedalus.Error, Code: "counterexample", Message: "it can be violated", Pos: at(8, 1), Width: 1, Line: p.Line(at(8, 1))},
-			Flow:       "molly run", Steps: sarif.Steps(p, x),
+			Severity: dedalus.Error, Code: "counterexample", Message: "it can be violated", Pos: at(8, 1), Width: 1, Line: p.Line(at(8, 1)),
+			Flow: "molly run", Steps: sarif.Steps(p, x),
 		},
 	}
 	tool := sarif.Tool{Version: "1.2.0", Docs: "https://example.org/docs/", Shipped: func(file string) bool { return strings.HasPrefix(file, "lib/") }}
@@ -179,12 +178,10 @@ func TestFingerprints(t *testing.T) {
 func TestBraces(t *testing.T) {
 	at := datalog.Position{File: "a.ded", Line: 1, Column: 1}
 	f := sarif.Finding{
-		Diagnostic: dedalus.Diagnostic{
-			Code: "syntax", Message: "message {0}", Hint: "hint {0}", Pos: at, Line: "line {0}",
-			Notes: []dedalus.Note{{Text: "note {0}"}},
-			Fixes: []dedalus.Fix{{Title: "title {0}", Edits: []dedalus.Edit{{Pos: at, Text: "edit {0}"}}}},
-		},
-		Flow: "flow {0}", Steps: []sariflog.Step{{Kind: sariflog.FaultStep, Text: "step {0}"}},
+		Code: "syntax", Message: "message {0}", Hint: "hint {0}", Pos: at, Line: "line {0}",
+		Notes: []dedalus.Note{{Text: "note {0}"}},
+		Fixes: []dedalus.Fix{{Title: "title {0}", Edits: []dedalus.Edit{{Pos: at, Text: "edit {0}"}}}},
+		Flow:  "flow {0}", Steps: []sariflog.Step{{Kind: sariflog.FaultStep, Text: "step {0}"}},
 	}
 	got := written(t, schema(t), sarif.New(sarif.Tool{}, []sarif.Finding{f}, sarif.Ending{Text: "end {0}"}))
 	for _, want := range []string{

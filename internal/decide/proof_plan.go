@@ -23,8 +23,8 @@ const smallerPart = 2
 
 // ProofProblem returns the problem of a proof with some options, for [Options.Proof]. The source may be nil.
 func ProofProblem(program *datalog.Program, source *dedalus.Program, o prove.Options) Problem {
-	p := Problem{Program: program, Source: source, OpenEOT: true, OpenEFF: true, caps: o.Caps}
-	p.Options = verify.Options{Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts}
+	p := Problem{Program: program, Source: source, OpenEOT: true, OpenEFF: true, caps: o.Caps,
+		Options: verify.Options{Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts}}
 	return p
 }
 

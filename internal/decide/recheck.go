@@ -138,5 +138,5 @@ func ProblemOf(p *dedalus.Program, given dedalus.Settings) (Problem, error) {
 		return *open, nil
 	}
 	s, err := p.UnlistedSetting(given)
-	return Problem{Program: p.Datalog(), Source: p, Options: verify.Options{Spec: s.Spec, Nodes: s.Nodes}}, err
+	return Problem{Program: p.Datalog(), Source: p, Spec: s.Spec, Nodes: s.Nodes}, err
 }

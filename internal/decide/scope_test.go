@@ -11,7 +11,6 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
-	"molly/internal/decide/claim"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify"
@@ -132,7 +131,7 @@ func TestFalseScopesAreRejected(t *testing.T) {
 	} {
 		p := problemOf(t, s.String())
 		proof := &prove.Result{Options: prove.Options{Spec: p.Spec, Nodes: p.Nodes}}
-		if s.objection(t, &decide.Theorem{Part: claim.Part{Constants: []string{"Max=3"}}, Proof: proof}) == "" {
+		if s.objection(t, &decide.Theorem{Constants: []string{"Max=3"}, Proof: proof}) == "" {
 			t.Errorf("Max=3 is accepted for\n%s", s)
 		}
 	}

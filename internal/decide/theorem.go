@@ -77,14 +77,14 @@ func PartsProved(p *datalog.Program, r *prove.Result) (list []*Theorem) {
 // safetyOf returns the theorem about the never invariants that an attempt has proved, without its claim.
 func safetyOf(r *prove.Result) *Theorem {
 	proof := &prove.Result{Options: r.Options, Safety: r.Safety, OnlySafety: r.OnlySafety, FailureFreeRounds: r.FailureFreeRounds}
-	t := &Theorem{Goal: Safety, Part: claim.Part{Properties: r.ProvedInvariants()}, Proof: proof}
+	t := &Theorem{Goal: Safety, Properties: r.ProvedInvariants(), Proof: proof}
 	t.Decided = t.among(r.Safety)
 	return t
 }
 
 // progressOf returns the theorem of a proof of only progress, without its claim.
 func progressOf(p *datalog.Program, r *prove.Result) *Theorem {
-	return &Theorem{Goal: Progress, Part: claim.Part{Properties: progressNames(p)}, Proof: r, Decided: r.Properties}
+	return &Theorem{Goal: Progress, Properties: progressNames(p), Proof: r, Decided: r.Properties}
 }
 
 // among returns those of some properties that a theorem lists.

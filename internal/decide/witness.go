@@ -111,7 +111,7 @@ func minimizeWitnesses(ctx context.Context, p *datalog.Program, proof *prove.Res
 func smallestWitness(
 	ctx context.Context, source *datalog.Program, o prove.Options, claim string, spec failure.Spec,
 ) *prove.Witness {
-	p := Problem{Options: verify.Options{Spec: spec, Nodes: o.Nodes, MaxFacts: o.MaxFacts, Solver: solver.CDCL}}
+	p := Problem{Spec: spec, Nodes: o.Nodes, MaxFacts: o.MaxFacts, Solver: solver.CDCL}
 	p.Program, _ = source.Select(claim) // the name is its own
 	p.Spec.Inputs = nil
 	p.Properties = true

@@ -2,6 +2,7 @@ package facts
 
 import (
 	"slices"
+	"strings"
 
 	"molly/dedalus/datalog"
 )
@@ -14,15 +15,16 @@ type Filter struct {
 
 // Counting names what a variable counts, as in "vote" or "backup without acked".
 func (v Variable) Counting(name func(datalog.RelID) string, with, without string) string {
-	text := name(v.Source.Relation)
+	var text strings.Builder
+	text.WriteString(name(v.Source.Relation))
 	for _, f := range v.Filters {
 		if f.Negated {
-			text += without + name(f.Relation)
+			text.WriteString(without + name(f.Relation))
 		} else {
-			text += with + name(f.Relation)
+			text.WriteString(with + name(f.Relation))
 		}
 	}
-	return text
+	return text.String()
 }
 
 // CountName is [Variable.Counting] as an operand, such as "#vote" or "#(backup without acked)".

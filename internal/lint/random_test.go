@@ -139,8 +139,7 @@ func TestFindingsAgree(t *testing.T) {
 		p, s := task(t, rand.New(rand.NewPCG(seed, 5)))
 		d := p.Datalog()
 		found, err := Program(context.Background(), p)
-		var limit *eval.LimitError
-		if errors.As(err, &limit) {
+		if _, ok := errors.AsType[*eval.LimitError](err); ok {
 			continue
 		}
 		fatal := func(problem string) {

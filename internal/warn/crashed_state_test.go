@@ -30,7 +30,7 @@ func TestCrashedStateReusesTheSpace(t *testing.T) {
 		}
 		search := func(strategy verify.Strategy) ([]verify.Warning, error) {
 			o := verify.Options{Spec: task.Spec, Nodes: task.Nodes, Strategy: strategy}
-			c := &checker{Runs: Runs{Program: task.Program, Options: o}, ctx: t.Context(), probed: w.Program(), world: w, lint: true}
+			c := &checker{Program: task.Program, Options: o, ctx: t.Context(), probed: w.Program(), world: w, lint: true}
 			err := c.crashedState()
 			return c.found, err
 		}

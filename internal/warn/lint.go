@@ -21,7 +21,7 @@ type Expected struct {
 //
 // The tolerated warnings justify an ignore comment, because a search under other bounds can report them.
 func Lint(ctx context.Context, p *dedalus.Program, s dedalus.Setting, expected []Expected) (found, tolerated []verify.Warning, err error) {
-	runs := Runs{Source: p, Program: p.Datalog(), Options: verify.Options{Spec: s.Spec, Nodes: s.Nodes, Strategy: verify.Symbolic}}
+	runs := Runs{Source: p, Program: p.Datalog(), Spec: s.Spec, Nodes: s.Nodes, Strategy: verify.Symbolic}
 	runs.World = func(ctx context.Context) (*verify.World, error) {
 		return verify.NewWorld(ctx, runs.Program, runs.Options)
 	}

@@ -66,8 +66,8 @@ func TestCopy(t *testing.T) {
 func destroy(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
-		for i := range v.NumField() {
-			destroy(v.Field(i))
+		for _, field := range v.Fields() {
+			destroy(field)
 		}
 	case reflect.Slice, reflect.Array:
 		for i := range v.Len() {

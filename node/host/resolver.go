@@ -59,9 +59,9 @@ func (r *resolver) Open(ctx context.Context, own command.Settings, common comman
 		return nil, err
 	}
 	t := &command.Target{
-		Subject: command.Subject{System: system, Commands: r.target.Commands, Plan: r.target.Plan},
-		Close:   func() {},
-		Source:  r.source(),
+		System: system, Commands: r.target.Commands, Plan: r.target.Plan,
+		Close:  func() {},
+		Source: r.source(),
 	}
 	all := slices.Concat(own, common.Settings())
 	slices.SortStableFunc(all, func(a, b command.Setting) int { return cmp.Compare(a.Flag, b.Flag) })

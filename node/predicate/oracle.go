@@ -35,13 +35,13 @@ func Never(s *node.System, predicates ...*Predicate) {
 // Eventually requires that a predicate holds after faults heal and a fair schedule has run.
 // Searches check it with a node.Stabilize action.
 func Eventually(s *node.System, p *Predicate) {
-	s.AddOracle(func() node.Oracle { return &eventually{monitor: monitor{Cache: p.NewCache()}} })
+	s.AddOracle(func() node.Oracle { return &eventually{Cache: p.NewCache()} })
 }
 
 // Sometimes requires that a predicate holds in some state of some execution. Otherwise the
 // coverage of a search has a gap.
 func Sometimes(s *node.System, p *Predicate) {
-	s.AddOracle(func() node.Oracle { return &sometimes{monitor: monitor{Cache: p.NewCache()}} })
+	s.AddOracle(func() node.Oracle { return &sometimes{Cache: p.NewCache()} })
 }
 
 // monitor evaluates a predicate after the events of an execution.

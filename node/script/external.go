@@ -127,7 +127,7 @@ func (r *Runner) partition(_ context.Context, rest string) error {
 	}
 	side := map[int]int{}
 	for k, names := range []string{left, right} {
-		for _, name := range strings.Fields(names) {
+		for name := range strings.FieldsSeq(names) {
 			i, err := r.node(name)
 			if err != nil {
 				return err

@@ -79,7 +79,7 @@ const maxSettle = 10_000
 
 func (r *Runner) settle(ctx context.Context, rest string) error {
 	within := map[int]bool{}
-	for _, name := range strings.Fields(rest) {
+	for name := range strings.FieldsSeq(rest) {
 		i, err := r.node(name)
 		if err != nil {
 			return err

@@ -14,7 +14,7 @@ import (
 
 func TestTruncation(t *testing.T) {
 	saved := &trace.Trace{
-		Header:  trace.Header{Format: trace.Format, Nodes: []string{"a"}},
+		Format: trace.Format, Nodes: []string{"a"},
 		Records: []trace.Record{{Do: node.Start, Node: "a"}, {N: 1, Do: node.Crash, Node: "a"}},
 	}
 	var file bytes.Buffer
@@ -45,7 +45,7 @@ func TestMigration(t *testing.T) {
 func TestRanksKeepTheOrderOfOperations(t *testing.T) {
 	ops := []history.Event{{Type: history.Invoke}}
 	clients := &trace.Trace{
-		Header:  trace.Header{Nodes: []string{"a", "b"}},
+		Nodes:   []string{"a", "b"},
 		Records: []trace.Record{{Do: node.Start, Node: "a", Ops: ops}, {Do: node.Start, Node: "b", Ops: ops}},
 	}
 	if got := fmt.Sprint(clients.Ranks()); got != "[1 2]" {

@@ -42,8 +42,8 @@ func TestPage(t *testing.T) {
 	_, header, _ := strings.Cut(string(page), "## The header")
 	header, events, _ := strings.Cut(header, "## The events")
 	for text, of := range map[string]reflect.Type{header: reflect.TypeFor[trace.Header](), events: reflect.TypeFor[trace.Record]()} {
-		for i := range of.NumField() {
-			name, _, _ := strings.Cut(of.Field(i).Tag.Get("json"), ",")
+		for field := range of.Fields() {
+			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 			if !strings.Contains(text, "\n| `"+name+"` |") {
 				t.Errorf("docs/internals/formats.md has no line for the field %s of %v", name, of)
 			}

@@ -65,7 +65,7 @@ func outcomes(t *testing.T, name, text string, found ...expect.Outcome) expect.T
 	}
 	x := expect.Tested{File: &expect.File{Name: name, Program: p}}
 	for i, o := range found {
-		r := expect.Result{Expectation: expect.Expectation{Name: fmt.Sprint(i)}, Found: o}
+		r := expect.Result{Name: fmt.Sprint(i), Found: o}
 		if o.Verdict == "" {
 			r.Undecided = time.Second
 		}

@@ -58,7 +58,7 @@ func (f *File) save(e Expectation, content []byte) (c Certificate, err error) {
 // 4-2-0.cert for ⟨4,2,0⟩. Longer names get a hash suffix to keep paths unique.
 func certificateName(file, name string) string {
 	var parts []string
-	for _, part := range strings.Split(strings.TrimSuffix(file, ".ded"), "/") {
+	for part := range strings.SplitSeq(strings.TrimSuffix(file, ".ded"), "/") {
 		switch part {
 		case "":
 			part = "_root" // the leading slash of an absolute path

@@ -62,20 +62,21 @@ type Expectation struct {
 
 // setting formats the failure model, and the nodes, roles and constants that the expectation sets.
 func (e Expectation) setting() string {
-	text := e.failureModel()
+	var text strings.Builder
+	text.WriteString(e.failureModel())
 	if e.Own {
-		text += " nodes=" + strings.Join(e.Nodes, ",")
+		text.WriteString(" nodes=" + strings.Join(e.Nodes, ","))
 	}
 	for _, r := range e.Roles {
-		text += " role=" + r.String()
+		text.WriteString(" role=" + r.String())
 	}
 	for _, k := range e.constantWords() {
-		text += " " + k
+		text.WriteString(" " + k)
 	}
 	if e.RemovesGuard() { // without its line, so that a baseline outlasts an edit above it
-		text += fmt.Sprintf(" %s=%q", dedalus.WithoutKey, e.variant.Datalog().Without.Text)
+		text.WriteString(fmt.Sprintf(" %s=%q", dedalus.WithoutKey, e.variant.Datalog().Without.Text))
 	}
-	return text
+	return text.String()
 }
 
 // assignNames sets the Name of each expectation in a file.

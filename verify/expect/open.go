@@ -19,7 +19,7 @@ func (e Expectation) Open() (eot, eff bool) { return e.openEOT, e.openEFF }
 
 // choose decides an expectation with open bounds. It sets them so that they admit the expected faults.
 func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (answer *decide.Answer, difference string, err error) {
-	problem := decide.Problem{Program: p, Options: verify.Options{Spec: e.Spec, Nodes: e.Nodes}, OpenEOT: e.openEOT, OpenEFF: e.openEFF}
+	problem := decide.Problem{Program: p, Spec: e.Spec, Nodes: e.Nodes, OpenEOT: e.openEOT, OpenEFF: e.openEFF}
 	problem.Source = e.source
 	how := decide.Options{Effort: e.effort}
 	if !e.keepsRecovery {

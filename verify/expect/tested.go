@@ -57,8 +57,7 @@ func (t Tested) Elapsed() time.Duration {
 // Broken returns the first *verify.InternalError among the results, or nil.
 func (t Tested) Broken() error {
 	for _, r := range t.Results {
-		var internal *verify.InternalError
-		if errors.As(r.Err, &internal) {
+		if _, ok := errors.AsType[*verify.InternalError](r.Err); ok {
 			return fmt.Errorf("%s: %w", r.Place(), r.Err)
 		}
 	}

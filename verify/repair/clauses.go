@@ -207,7 +207,7 @@ func (g *generator) declare(words, item string) mutate.Edit {
 	for _, d := range g.Declarations {
 		last := d.Items[len(d.Items)-1]
 		if d.File == 0 && strings.Join(d.Words, " ") == words && len(d.Synced) == 0 {
-			return mutate.Edit{Span: mutate.Span{Start: last.End, End: last.End}, Text: ", " + item}
+			return mutate.Edit{Start: last.End, End: last.End, Text: ", " + item}
 		}
 	}
 	name, _, _ := strings.Cut(item, "(")
@@ -231,7 +231,7 @@ func (g *generator) insert(after *mutate.Rule, clause string) mutate.Edit {
 	if at > 0 && text[at-1] != '\n' {
 		clause = "\n" + clause
 	}
-	return mutate.Edit{Span: mutate.Span{Start: at, End: at}, Text: clause + "\n"}
+	return mutate.Edit{Start: at, End: at, Text: clause + "\n"}
 }
 
 // deleteClause deletes a clause, with its line if nothing else is on it.

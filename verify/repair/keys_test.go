@@ -6,7 +6,6 @@ import (
 
 	"molly/dedalus"
 	"molly/internal/decide/mutate"
-	"molly/verify"
 )
 
 // Sampled runs can miss a conflict, so the solver must find it, and only if it is reachable.
@@ -26,7 +25,7 @@ func TestConflictingIsExact(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := &search{ctx: t.Context()}
-	names, err := s.conflicting(p, mutate.Options{Options: verify.Options{Spec: setting.Spec, Nodes: setting.Nodes}})
+	names, err := s.conflicting(p, mutate.Options{Spec: setting.Spec, Nodes: setting.Nodes})
 	if err != nil || !slices.Equal(names, []string{"both"}) {
 		t.Errorf("got %q, %v", names, err)
 	}

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"molly/viz"
 	"molly/viz/scene"
 )
 
@@ -64,8 +63,8 @@ func (d *diagram) boxInputs() {
 			}
 			pen, _ := d.inputArrow(scene.Point{}, in.fault)
 			d.states[time] = append(d.states[time], state{
-				Change: viz.Change{Node: d.Nodes[in.lane], Time: time, Text: strings.Join(in.texts, "\n")},
-				role:   inputBox, lane: in.lane, label: strings.Join(in.texts, ", "), colour: pen.Colour, fault: in.fault,
+				Node: d.Nodes[in.lane], Time: time, Text: strings.Join(in.texts, "\n"),
+				role: inputBox, lane: in.lane, label: strings.Join(in.texts, ", "), colour: pen.Colour, fault: in.fault,
 			})
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"molly/viz"
-	"molly/viz/scene"
 )
 
 // calls returns n messages with distinct names, each long enough to need its own line.
@@ -48,7 +47,7 @@ func TestTimesSignHasOneMeaning(t *testing.T) {
 		"vote, #2": {duplicate},
 	} {
 		trace := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 3, Messages: messages}
-		o := Options{Style: scene.Style{Neutral: true}}
+		o := Options{Neutral: true}
 		if got := planned(trace, o, natural(), busy(trace)).arrows[0].label; got != want {
 			t.Errorf("the label is %q, want %q", got, want)
 		}

@@ -232,7 +232,7 @@ func TestStrangeNames(t *testing.T) {
 	}
 	scale := float64(volume.Tiered(2, 10, 10)) / 100 // the time to write a PNG grows with its area
 	for _, family := range volume.Sample(3, []scene.Family{scene.Sans, scene.Serif, scene.Mono}) {
-		s := Draw(trace, Options{Style: scene.Style{Family: family}, Details: true})
+		s := Draw(trace, Options{Family: family, Details: true})
 		picture := svg.Write(s)
 		if got := len(read(t, picture)); got != len(trace.Messages) {
 			t.Errorf("the SVG has %d messages of %d", got, len(trace.Messages))

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"molly/internal/base/numeral"
-	"molly/viz"
 	"molly/viz/scene"
 )
 
@@ -46,8 +45,8 @@ func (d *diagram) labelSenders() {
 		for _, l := range labels {
 			text := l.text + " →\u00a0" + d.receiverList(receivers[l])
 			list = append(list, state{
-				Change: viz.Change{Node: d.Nodes[l.lane], Time: time, Text: text},
-				role:   sendBox, lane: l.lane, label: text, colour: l.colour,
+				Node: d.Nodes[l.lane], Time: time, Text: text,
+				role: sendBox, lane: l.lane, label: text, colour: l.colour,
 			})
 		}
 		d.states[time] = list

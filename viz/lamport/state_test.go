@@ -29,7 +29,7 @@ func TestStateBoxes(t *testing.T) {
 				Node: nodes[r.IntN(4)], Time: 1 + r.IntN(6), Text: strings.Repeat("state_", 1+r.IntN(5)), Violating: r.IntN(2) == 0,
 			})
 		}
-		o := []Options{{}, {Times: [2]int{2, 5}}, {Style: scene.Style{Width: 240}}}[i%3]
+		o := []Options{{}, {Times: [2]int{2, 5}}, {Width: 240}}[i%3]
 		s := Draw(trace, o)
 		for _, fault := range scenes.Unreadable(s) {
 			t.Errorf("trace %d: %s", i, fault)
@@ -54,7 +54,7 @@ func TestStateBoxes(t *testing.T) {
 // Every arrow has a label, beside it or at its sender, and no label covers an arrow.
 func TestLabelsCoverNoArrow(t *testing.T) {
 	for name, trace := range traces() {
-		for _, c := range []candidate{{setting: natural()}, {Options: Options{Style: scene.Style{Width: 238, Size: 7}}, setting: packed()}} {
+		for _, c := range []candidate{{setting: natural()}, {Width: 238, Size: 7, setting: packed()}} {
 			d := planned(trace, c.Options, c.setting, busy(trace))
 			d.settle(d.heights())
 			labelled := map[*arrow]bool{}

@@ -32,7 +32,7 @@ func TestWidths(t *testing.T) {
 	for name, trace := range traces() {
 		for _, width := range []float64{90, 130, 180, 240, 505} {
 			for _, details := range []bool{false, true} {
-				o := Options{Style: scene.Style{Width: width}, Details: details}
+				o := Options{Width: width, Details: details}
 				s := Draw(trace, o)
 				for _, fault := range scenes.Unreadable(s) {
 					t.Errorf("%s in %v points: %s", name, width, fault)
@@ -47,7 +47,7 @@ func TestWidths(t *testing.T) {
 			}
 		}
 		for _, width := range []float64{150, 240} {
-			s := Compare(trace, later(trace), Options{Style: scene.Style{Width: width}})
+			s := Compare(trace, later(trace), Options{Width: width})
 			for _, fault := range scenes.Unreadable(s) {
 				t.Errorf("%s beside itself in %v points: %s", name, width, fault)
 			}
@@ -81,7 +81,7 @@ func TestLabelsDegradeOneAtATime(t *testing.T) {
 			{Node: "e", Text: `"causal reversal" at time 4`, Missing: true}, {Node: "f", Text: `"causal reversal" at time 4`, Missing: true},
 		}}},
 	}
-	s := Draw(trace, Options{Style: scene.Style{Width: 238}})
+	s := Draw(trace, Options{Width: 238})
 	if got, want := strings.Join(texts(s, "legend"), "|"), "[1] "+long+" → d|[2] + log("+long+")"; got != want {
 		t.Errorf("the numbered labels are %q, want %q", got, want)
 	}
@@ -98,7 +98,7 @@ func TestLabelsDegradeOneAtATime(t *testing.T) {
 
 func TestLongNamesAreNumberedOneAtATime(t *testing.T) {
 	trace := viz.Trace{Nodes: []string{"a", "transaction_coordinator", "resource_manager", "b"}, First: 1, Last: 2}
-	s := Draw(trace, Options{Style: scene.Style{Width: 170}})
+	s := Draw(trace, Options{Width: 170})
 	if got := texts(s, "node"); !slices.Equal(got, []string{"a", "[1]", "resource_manager", "b"}) {
 		t.Errorf("the names are %q", got)
 	}
@@ -115,7 +115,7 @@ func TestFolds(t *testing.T) {
 			Folds:    []viz.Fold{{First: 2, Last: 11, Text: "a and b replicate entries 1 to 3", Messages: 14}},
 		}
 		for _, width := range []float64{0, 130, 238} {
-			s := Draw(trace, Options{Style: scene.Style{Width: width}})
+			s := Draw(trace, Options{Width: width})
 			if got := strings.Join(texts(s, "fold"), " "); got != "times 2–11: a and b replicate entries 1 to 3; 14 messages" {
 				t.Errorf("%s at %v: the caption is %q", name, width, got)
 			}
@@ -134,7 +134,7 @@ func TestFolds(t *testing.T) {
 func TestStops(t *testing.T) {
 	for name, trace := range traces() {
 		for _, width := range []float64{0, 240} {
-			o := Options{Style: scene.Style{Width: width}}
+			o := Options{Width: width}
 			d := planned(o.part(trace), o, natural(), busy(trace))
 			d.settle(d.heights())
 			for _, a := range d.arrows {

@@ -66,7 +66,7 @@ func TestLanes(t *testing.T) {
 			{Kind: viz.Goal, Label: "x", Time: 1}, {Kind: viz.Goal, Label: "y", Time: 1}, {Kind: viz.Goal, Label: "z", Time: 1},
 		},
 	}
-	d := &diagram{Graph: g, Options: Options{Lanes: true}, face: scene.NewTypeface(scene.Sans), folded: newFolding()}
+	d := &diagram{Graph: g, Lanes: true, face: scene.NewTypeface(scene.Sans), folded: newFolding()}
 	d.set(d.preferred([]float64{10})[0])
 	d.arrange(d.layers())
 	if want := []string{g.Places[0], ""}; !slices.Equal(d.lanes, want) {

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"molly/viz"
-	"molly/viz/scene"
 	"molly/viz/svg"
 )
 
@@ -107,7 +106,7 @@ func TestHeldInRounds(t *testing.T) {
 func TestFaultsAlone(t *testing.T) {
 	g := retry(5)
 	g.Faults = []viz.Fault{{Text: "O(a,b,1)", Time: 1}, {Text: "O(b,a,1)", Time: 1}, {Text: "C(a,1)", Time: 1, Crash: true}, {Text: "C(b,3)", Time: 3, Crash: true}, {Text: "O(c,a,1)", Time: 1}}
-	for _, o := range []Options{{}, {Fold: 10}, {Fold: 3, Style: scene.Style{Width: 200}}} {
+	for _, o := range []Options{{}, {Fold: 10}, {Fold: 3, Width: 200}} {
 		var alone []string
 		for _, it := range Draw(g, o).Items {
 			if strings.HasPrefix(it.Class, "fault") {

@@ -37,7 +37,7 @@ func TestWidths(t *testing.T) {
 			}
 			want := shown(Draw(g, Options{Fold: fold}))
 			for _, width := range []float64{60, 150, 240, 505} {
-				o := Options{Fold: fold, Style: scene.Style{Width: width}}
+				o := Options{Fold: fold, Width: width}
 				s := Draw(g, o)
 				for _, fault := range scenes.Unreadable(s) {
 					t.Errorf("%s in %v points: %s", name, width, fault)
@@ -59,7 +59,7 @@ func TestWidths(t *testing.T) {
 
 // A narrow diagram keeps its lanes.
 func TestWidthWithLanes(t *testing.T) {
-	s := Draw(broadcast(), Options{Lanes: true, Style: scene.Style{Width: 100}})
+	s := Draw(broadcast(), Options{Lanes: true, Width: 100})
 	lanes := 0
 	for _, it := range s.Items {
 		if it.Class == "lane" {

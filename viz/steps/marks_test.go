@@ -12,7 +12,7 @@ import (
 // A diagram omits a mark that is on no lane.
 func TestNetworkEventsHaveALane(t *testing.T) {
 	marks := Trace(&trace.Trace{
-		Header:  trace.Header{Nodes: []string{"a", "b"}},
+		Nodes:   []string{"a", "b"},
 		Records: []trace.Record{{Do: node.Cut, From: "b", To: "a"}, {N: 1, Do: node.Stabilize}},
 	}, Options{}).Inputs
 	if len(marks) != 2 || marks[0].Node != "b" || marks[1].Node != "a" {
@@ -23,7 +23,7 @@ func TestNetworkEventsHaveALane(t *testing.T) {
 func TestValuesOfAConditionAreUnderTheirNodes(t *testing.T) {
 	const condition = `any.x != any.x or b.y == ", a.z"`
 	outcomes := Trace(&trace.Trace{
-		Header: trace.Header{Nodes: []string{"a", "b"}},
+		Nodes: []string{"a", "b"},
 		Records: []trace.Record{{Do: node.Start, Node: "a", Violation: &node.Violation{
 			Fingerprint: "never " + condition, Text: condition + " holds: a.x is [1, 2], b.x is 3",
 		}}},

@@ -26,7 +26,6 @@ import (
 	"molly/verify"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
-	"molly/viz/scene"
 	"molly/viz/svg"
 )
 
@@ -49,8 +48,7 @@ func TestPictureHasTheMessages(t *testing.T) {
 			t.Fatal(err)
 		}
 		run, err := w.Judge(t.Context(), sc)
-		var wrong *verify.ProgramError
-		if errors.As(err, &wrong) {
+		if _, ok := errors.AsType[*verify.ProgramError](err); ok {
 			return // it overflows
 		}
 		if err != nil {
@@ -80,7 +78,7 @@ func TestPictureHasTheMessages(t *testing.T) {
 		slices.Sort(want)
 		for _, width := range []float64{0, 240} {
 			picture, err := Subject{Run: run, Space: w.Space, AllMessages: true, Style: LamportDiagram}.SpaceTime(t.Context(),
-				lamport.Options{Style: scene.Style{Width: width}, Times: [2]int{1, o.Spec.EOT}})
+				lamport.Options{Width: width, Times: [2]int{1, o.Spec.EOT}})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -178,7 +176,7 @@ func TestLineagesOfRandomPrograms(t *testing.T) {
 		goals := [][]provenance.Goal{nil}
 		for i, relation := range task.Program.Relations {
 			if datalog.RelID(i) != task.Program.Crash {
-				goals = append(goals, []provenance.Goal{{Fact: datalog.Fact{Relation: datalog.RelID(i), Args: make([]datalog.Value, relation.Arity()), Time: task.Spec.EOT}}})
+				goals = append(goals, []provenance.Goal{{Relation: datalog.RelID(i), Args: make([]datalog.Value, relation.Arity()), Time: task.Spec.EOT}})
 			}
 		}
 		for k, goal := range goals {

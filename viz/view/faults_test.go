@@ -121,7 +121,7 @@ func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Opti
 	}
 	for _, boxes := range []int{lineage.Readable, 5} {
 		shown, _ := LineageWithin(boxes, name, judged.Run, graph.Graph)
-		s := lineage.Draw(shown, lineage.Options{Fold: boxes, Style: scene.Style{Width: float64(300 * (boxes % 2))}})
+		s := lineage.Draw(shown, lineage.Options{Fold: boxes, Width: float64(300 * (boxes % 2))})
 		for _, fault := range scenes.Unreadable(s) {
 			t.Errorf("%s: the lineage in %d boxes: %s", name, boxes, fault)
 		}

@@ -80,7 +80,7 @@ func Claims(run *eval.Run) (goals []provenance.Goal) {
 		for time := 1; time <= run.EOT(); time++ {
 			tuples := run.History(claim.Relation, time)
 			if i := slices.IndexFunc(tuples, func(h eval.History) bool { return claim.Has(h.Tuple) }); i >= 0 {
-				goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: claim.Relation, Args: tuples[i].Tuple, Time: time}})
+				goals = append(goals, provenance.Goal{Relation: claim.Relation, Args: tuples[i].Tuple, Time: time})
 				break
 			}
 		}
@@ -101,7 +101,7 @@ func (s Subject) GoodOutcome(ctx context.Context) (*scene.Scene, error) {
 		return nil, nil
 	}
 	s.Space = NoSpace
-	return s.Lineage(ctx, goals, lineage.Options{Style: scene.Style{Width: screenWidth}, Fold: lineage.Readable})
+	return s.Lineage(ctx, goals, lineage.Options{Width: screenWidth, Fold: lineage.Readable})
 }
 
 // mainGoal keeps the goal whose routes the conclusion has, or that the counterexample lacks, or else the one that has

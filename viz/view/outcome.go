@@ -3,7 +3,6 @@ package view
 import (
 	"context"
 
-	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/explain/cause"
@@ -84,7 +83,7 @@ func achieved(run *eval.Run) []provenance.Goal {
 	}
 	var goals []provenance.Goal
 	for _, h := range run.Outcomes(p.Post) {
-		goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Args: h.Tuple, Time: run.EOT()}})
+		goals = append(goals, provenance.Goal{Relation: p.Post, Args: h.Tuple, Time: run.EOT()})
 	}
 	return goals
 }

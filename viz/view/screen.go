@@ -53,7 +53,7 @@ func (s Subject) Explain(ctx context.Context, graph *cause.Explanation) (x Expla
 	if x.Diagram, err = s.SpaceTime(ctx, lamport.Options{Style: style}); err != nil {
 		return x, err
 	}
-	x.Lineage, err = s.Lineage(ctx, nil, lineage.Options{Style: scene.Style{Width: screenWidth}, Fold: lineage.Readable})
+	x.Lineage, err = s.Lineage(ctx, nil, lineage.Options{Width: screenWidth, Fold: lineage.Readable})
 	return x, err
 }
 

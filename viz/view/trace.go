@@ -150,11 +150,12 @@ func (w words) faultsOf(scenario failure.Scenario) (list []viz.Fault) {
 func Title(program string, run *eval.Run) string { return words{}.title(program, run) }
 
 func (w words) title(program string, run *eval.Run) string {
-	text := program + "  " + strings.NewReplacer("⟨", "(", "⟩", ")", ", ", ", ", ",", ", ").Replace(w.model(run.Spec).String())
+	var text strings.Builder
+	text.WriteString(program + "  " + strings.NewReplacer("⟨", "(", "⟩", ")", ", ", ", ", ",", ", ").Replace(w.model(run.Spec).String()))
 	for _, f := range run.Scenario {
-		text += "  " + w.fault(f)
+		text.WriteString("  " + w.fault(f))
 	}
-	return text
+	return text.String()
 }
 
 // Heading is [Title] in words: the program, the failure model, and one line per fault.
@@ -167,12 +168,13 @@ func (w words) heading(program string, run *eval.Run) string {
 	} else if len(run.Scenario) > 0 {
 		name = "run with " + inputCount(run.Scenario)
 	}
-	text := fmt.Sprintf("%s: %s\nFailure model: %s; %s",
-		program, name, numeral.Count(run.EOT(), "round"), w.model(run.Spec).Describe())
+	var text strings.Builder
+	text.WriteString(fmt.Sprintf("%s: %s\nFailure model: %s; %s",
+		program, name, numeral.Count(run.EOT(), "round"), w.model(run.Spec).Describe()))
 	for _, line := range w.scenario(run.Scenario).Summary() {
-		text += "\n• " + w.unquoted(line)
+		text.WriteString("\n• " + w.unquoted(line))
 	}
-	return text
+	return text.String()
 }
 
 // inputCount counts the inputs and choices of a scenario without faults.

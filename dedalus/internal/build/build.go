@@ -127,7 +127,7 @@ func (b *Builder) literal(n *syntax.Literal) *ast.Literal {
 }
 
 func compareOp(text string) datalog.CompareOp {
-	for op := datalog.Equal; op < datalog.GreaterEqual; op++ {
+	for op := range datalog.GreaterEqual {
 		if op.String() == text {
 			return op
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
@@ -164,21 +165,21 @@ func Reserved(u *unit.Unit) {
 // typeList describes column types, such as "two strings and an integer".
 func typeList(types []datalog.Type) string {
 	number := [...]string{"", "", "two ", "three "}
-	text := ""
+	var text strings.Builder
 	for i := 0; i < len(types); {
 		n := 1
 		for i+n < len(types) && types[i+n] == types[i] {
 			n++
 		}
 		if i > 0 {
-			text += " and "
+			text.WriteString(" and ")
 		}
 		if n == 1 {
-			text += ast.WithArticle(types[i])
+			text.WriteString(ast.WithArticle(types[i]))
 		} else {
-			text += number[n] + types[i].String() + "s"
+			text.WriteString(number[n] + types[i].String() + "s")
 		}
 		i += n
 	}
-	return text
+	return text.String()
 }

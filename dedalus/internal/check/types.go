@@ -99,7 +99,7 @@ func columnType(u *unit.Unit, name string, i int, e *ast.Expr, s side) {
 // It returns the types of the head's columns.
 func clauseTypes(u *unit.Unit, c *ast.Clause, variables map[string]unit.TypeVar) (head []side) {
 	term := func(e *ast.Expr) side {
-		s := side{Evidence: unit.Evidence{At: e.Span}, term: e}
+		s := side{At: e.Span, term: e}
 		switch e.Kind {
 		case datalog.Variable:
 			n, ok := variables[e.Name]
@@ -117,7 +117,7 @@ func clauseTypes(u *unit.Unit, c *ast.Clause, variables map[string]unit.TypeVar)
 		return s
 	}
 	integer := func(e *ast.Expr, what string) {
-		unify(u, term(e), side{Evidence: unit.Evidence{Type: datalog.Integer, At: e.Span, Note: what}}, e.Span)
+		unify(u, term(e), side{Type: datalog.Integer, At: e.Span, Note: what}, e.Span)
 	}
 	operands := func(e *ast.Expr) {
 		if e.Kind == datalog.Expression {
@@ -150,7 +150,7 @@ func clauseTypes(u *unit.Unit, c *ast.Clause, variables map[string]unit.TypeVar)
 		s := term(col.Expr)
 		switch col.Aggregate {
 		case datalog.Count:
-			s = side{Evidence: unit.Evidence{Type: datalog.Integer, At: col.Function, Note: "count gives an integer here"}}
+			s = side{Type: datalog.Integer, At: col.Function, Note: "count gives an integer here"}
 		case datalog.Sum:
 			integer(col.Expr, "sum needs an integer here")
 		}

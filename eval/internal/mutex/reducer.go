@@ -197,8 +197,8 @@ func (r *Reducer) and(lits []circuit.Lit) circuit.Lit {
 		}
 		return l
 	}
-	for i := len(children) - 1; i >= 0; i-- {
-		c := children[i]
+	for i, c := range slices.Backward(children) {
+
 		without := r.excludes.row(c ^ 1)
 		if slices.ContainsFunc(children, func(d int32) bool { return d != c && without.has(d) }) {
 			children, lits = slices.Delete(children, i, i+1), slices.Delete(lits, i, i+1)

@@ -1,5 +1,7 @@
 package cdcl
 
+import "slices"
+
 // lookahead is the number of literals whose blocks propagate loads in one batch.
 const lookahead = 16
 
@@ -15,8 +17,8 @@ func (s *Solver) propagate() (conflict clause) {
 		at := s.blocks[falsified]
 		implied := s.pool[at-s.pool[at+binarySize] : at]
 		s.work += int64(1 + len(implied)/8)
-		for i := len(implied) - 1; i >= 0; i-- {
-			if l := implied[i]; value[l] == 0 {
+		for _, l := range slices.Backward(implied) {
+			if value[l] == 0 {
 				s.assign(l, binary, falsified)
 			} else if value[l] < 0 {
 				return s.binaryConflict(l, falsified)

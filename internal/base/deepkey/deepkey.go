@@ -143,8 +143,8 @@ func (e *encoder) value(v reflect.Value) {
 	case kind == reflect.Struct && infoOf(v.Type()).locked:
 		e.opaque(v.Type(), "has a lock or an atomic field")
 	case kind == reflect.Struct:
-		for i := range v.NumField() {
-			e.value(v.Field(i))
+		for _, field := range v.Fields() {
+			e.value(field)
 		}
 	case kind == reflect.Array:
 		e.elements(v)

@@ -98,7 +98,7 @@ func (t Table) widths(columns []int) (least, natural []float64) {
 	for i, column := range columns {
 		for row, cells := range t.Rows {
 			natural[i] = max(natural[i], t.width(row, column, cells[column]))
-			for _, word := range strings.Fields(strings.ReplaceAll(cells[column], "/", "/ ")) {
+			for word := range strings.FieldsSeq(strings.ReplaceAll(cells[column], "/", "/ ")) {
 				least[i] = max(least[i], t.width(row, column, word))
 			}
 		}

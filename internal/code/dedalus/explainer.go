@@ -91,7 +91,7 @@ func (x *explainer) goal(kind provenance.Kind, s *step, f datalog.Fact) provenan
 
 // about returns a node without a rule.
 func about(kind provenance.Kind, f datalog.Fact) provenance.Node {
-	return provenance.Node{Kind: kind, Goal: provenance.Goal{Fact: f}, Rule: provenance.NoRuleID}
+	return provenance.Node{Kind: kind, Fact: f, Rule: provenance.NoRuleID}
 }
 
 // ofRule returns the node of a rule whose premises are those of a step.

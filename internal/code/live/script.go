@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"molly/history"
@@ -57,14 +58,15 @@ func (m mask) key(e Event) string {
 	case Log, Ready:
 		return fmt.Sprintln(e.Kind, e.Node, number().ReplaceAllString(e.Text, "#"))
 	}
-	key := fmt.Sprintln(e.Node, e.To, e.Text, e.Input, m.taints(e))
+	var key strings.Builder
+	key.WriteString(fmt.Sprintln(e.Node, e.To, e.Text, e.Input, m.taints(e)))
 	var body map[string]json.RawMessage
 	if len(m.fields) > 0 && json.Unmarshal(e.Body, &body) == nil {
 		for _, field := range m.fields {
-			key += " " + string(canonical(body[field]))
+			key.WriteString(" " + string(canonical(body[field])))
 		}
 	}
-	return key
+	return key.String()
 }
 
 // Script returns the recorded order for a subset of the inputs. It omits the internal events that
@@ -140,7 +142,7 @@ func endActiveFaults(script Script, inputs []Input) Script {
 	}
 	for _, in := range inputs {
 		if active[in.ID] && in.Fault != Crash {
-			script = append(script, step{Event: Event{At: in.Until, Kind: End, Input: in.ID}})
+			script = append(script, step{At: in.Until, Kind: End, Input: in.ID})
 		}
 	}
 	return script

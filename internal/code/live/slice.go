@@ -40,7 +40,7 @@ func (t *Trace) Slice() Slice {
 		return s
 	}
 	s := slicer{
-		Slice:     Slice{End: end, trace: t},
+		End: end, trace: t,
 		violation: t.Violation,
 		graph:     t.dependencies(end),
 		keys:      map[string]bool{},

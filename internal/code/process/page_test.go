@@ -15,8 +15,8 @@ func TestPage(t *testing.T) {
 	}
 	pages := string(text)
 	for _, of := range []reflect.Type{reflect.TypeFor[request](), reflect.TypeFor[response]()} {
-		for i := range of.NumField() {
-			name, _, _ := strings.Cut(of.Field(i).Tag.Get("json"), ",")
+		for field := range of.Fields() {
+			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 			if !strings.Contains(pages, "\n| `"+name+"` |") && !strings.Contains(pages, "`"+name+"`: ") {
 				t.Errorf("the field %s is not documented", name)
 			}

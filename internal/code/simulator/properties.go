@@ -6,6 +6,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strings"
 
 	"molly/internal/code/live"
 	"molly/node"
@@ -119,13 +120,14 @@ func (p *properties) evaluate(changed int) {
 		if !condition.Eval(p.world, changed) {
 			continue
 		}
-		text := p.backend.config.Never[i] + " holds"
+		var text strings.Builder
+		text.WriteString(p.backend.config.Never[i] + " holds")
 		for n, name := range p.backend.config.Names() {
 			if state := p.world.VisibleState(n); state != nil {
-				text += fmt.Sprintf("\n  %s: %.200s", name, state)
+				text.WriteString(fmt.Sprintf("\n  %s: %.200s", name, state))
 			}
 		}
-		p.violate(&live.Violation{Kind: "never", Text: text, Property: p.backend.config.Never[i]})
+		p.violate(&live.Violation{Kind: "never", Text: text.String(), Property: p.backend.config.Never[i]})
 	}
 }
 

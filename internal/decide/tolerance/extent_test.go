@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"molly/failure"
-	"molly/internal/decide"
 	"molly/internal/decide/claim"
 	"molly/verify/prove"
 )
@@ -67,7 +66,7 @@ func TestRowsProvedByLemmas(t *testing.T) {
 		"other paused node": {everSent, spec{Pauses: 1, Pausable: "c"}, spec{Pauses: 1}, false},
 		"possibly vacuous":  {everSent, spec{Delay: 2}, spec{Twice: true}, false},
 	} {
-		c := &check{Problem: decide.Problem{Program: p.Datalog()}}
+		c := &check{Program: p.Datalog()}
 		proof := &prove.Result{
 			Options:   prove.Options{Spec: test.own, Nodes: o.Nodes},
 			Invariant: &prove.Invariant{Abstraction: test.abstraction},

@@ -3,6 +3,7 @@ package tolerance
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"molly/internal/decide"
 )
@@ -28,17 +29,18 @@ func (r *Row) retest(ctx context.Context, c *check, seen *Outcome) *Outcome {
 	}
 	run.Spec = spec
 	// Many rows have the same break, and the rows share their results several times.
-	key := fmt.Sprint(spec.EOT, spec.EFF, spec.CrashUntil, seen.loops, run.Faults)
+	var key strings.Builder
+	key.WriteString(fmt.Sprint(spec.EOT, spec.EFF, spec.CrashUntil, seen.loops, run.Faults))
 	for _, q := range c.Program.Invariants() {
-		key += "\n" + q.Name
+		key.WriteString("\n" + q.Name)
 	}
-	o, known := r.retests[key]
+	o, known := r.retests[key.String()]
 	if !known {
 		o = c.retest(ctx, run, seen.loops)
 		if r.retests == nil {
 			r.retests = map[string]*Outcome{}
 		}
-		r.retests[key] = o
+		r.retests[key.String()] = o
 	}
 	if o == nil {
 		return nil

@@ -22,7 +22,7 @@ import (
 // the default.
 func (o *Outcome) Draw(ctx context.Context, judged *molly.Execution, height float64) (err error) {
 	goals := []provenance.Goal{{Fact: o.Story.Outcome.Tuples[0]}}
-	options := lineage.Options{Style: scene.Style{Width: Column}, Height: height, Fold: lineage.Readable}
+	options := lineage.Options{Width: Column, Height: height, Fold: lineage.Readable}
 	subject := view.Subject{Run: judged, Space: view.NoSpace, Conclusion: o.conclusion}
 	o.Lineage, err = subject.Lineage(ctx, goals, options)
 	return err
@@ -61,7 +61,7 @@ func readBox(it scene.Item) box {
 // readRounds expands a list such as "4, 6", "4–9" or "4, 6, …, 14".
 func readRounds(text string) (rounds []int) {
 	step := 0 // of the gap before the next number
-	for _, part := range strings.Fields(strings.NewReplacer(",", "", "–", " – ").Replace(text)) {
+	for part := range strings.FieldsSeq(strings.NewReplacer(",", "", "–", " – ").Replace(text)) {
 		n := len(rounds)
 		switch part {
 		case "–":

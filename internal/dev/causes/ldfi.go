@@ -84,7 +84,7 @@ func tuplesOfBox(label string) (tuples []string) {
 	for work := strings.Split(label[:at], "; "); len(work) > 0; work = work[1:] {
 		if before, rest, hasSet := strings.Cut(work[0], "{"); hasSet {
 			set, after, _ := strings.Cut(rest, "}")
-			for _, node := range strings.Split(set, ",") {
+			for node := range strings.SplitSeq(set, ",") {
 				work = append(work, before+node+after)
 			}
 			continue

@@ -61,7 +61,7 @@ func present(ctx context.Context, told *story.Story, s view.Subject, goals ...pr
 	}
 	o.Write(page)
 	s.Style = view.Outline
-	figure, err := s.Steps(ctx, goals, lamport.Options{Style: scene.Style{Width: Column}})
+	figure, err := s.Steps(ctx, goals, lamport.Options{Width: Column})
 	return &Outlined{o, page.String(), figure}, err
 }
 

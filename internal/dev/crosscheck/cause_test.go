@@ -317,7 +317,7 @@ func TestCausesOfBundledCounterexamples(t *testing.T) {
 				continue
 			}
 			settings := map[string]string{}
-			for _, setting := range strings.Fields(directive + " " + line[2]) {
+			for setting := range strings.FieldsSeq(directive + " " + line[2]) {
 				key, _, _ := strings.Cut(setting, "=")
 				settings[key] = setting
 			}

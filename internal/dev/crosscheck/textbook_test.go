@@ -15,7 +15,7 @@ import (
 // describes the fix.
 func TestTextbook(t *testing.T) {
 	kinds := "loss delay duplication crash restart pause skew lostwrite declared reliable queue"
-	for _, kind := range strings.Fields(kinds) {
+	for kind := range strings.FieldsSeq(kinds) {
 		names, err := filepath.Glob(filepath.Join("..", "..", "..", "verify", "testdata", "textbook", kind+"_*.ded"))
 		if err != nil || len(names) < 3 {
 			t.Fatalf("%s has %d bugs, want at least 3: %v", kind, len(names), err)

@@ -179,7 +179,7 @@ func (c comparison) judge(growth float64, peak int64) error {
 }
 
 func TestQuadraticGrowthFailsALinearTarget(t *testing.T) {
-	linear := comparison{row: row{target: 10}, memory: 100}
+	linear := comparison{target: 10, memory: 100}
 	if linear.judge(20, 200) != nil || linear.judge(21, 0) == nil || linear.judge(100, 0) == nil || linear.judge(10, 201) == nil {
 		t.Error("the limit is not twice the target")
 	}

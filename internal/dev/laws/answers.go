@@ -31,12 +31,12 @@ func oneAnswer(edit func(*verify.Verdict)) Law {
 		a.checkSweep()
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{favored: transientForm},
-		share:       0.25,
-		sample:      12,
-		decides:     0.9,
-		evidence:    []string{"implied cell", "listed invariant", "covered request", "rejected request"},
+		check:    check,
+		favored:  transientForm,
+		share:    0.25,
+		sample:   12,
+		decides:  0.9,
+		evidence: []string{"implied cell", "listed invariant", "covered request", "rejected request"},
 	}
 }
 

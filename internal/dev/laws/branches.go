@@ -30,10 +30,10 @@ func Branches() Law {
 		}
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{required: []string{"aggregates", "ghosts"}, favored: "pauses"},
-		share:       0.5,
-		decides:     0.7,
-		evidence:    []string{"aggregate"},
+		check:    check,
+		required: []string{"aggregates", "ghosts"}, favored: "pauses",
+		share:    0.5,
+		decides:  0.7,
+		evidence: []string{"aggregate"},
 	}
 }

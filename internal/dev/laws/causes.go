@@ -75,7 +75,7 @@ func explained(edit func(*causes.Explanation)) Law {
 		}
 	}
 	return Law{
-		check: check, preferences: preferences{violated: true}, decides: 0.5, evidence: []string{"violation", "messages", "slice", "wait"},
+		check: check, violated: true, decides: 0.5, evidence: []string{"violation", "messages", "slice", "wait"},
 		share: 1.6, // a third of the programs have no violation
 	}
 }

@@ -38,7 +38,7 @@ func compared(edit func(*story.Decision)) Law {
 		}
 	}
 	return Law{
-		check: check, preferences: preferences{violated: true}, decides: 0.3, share: 1, sample: 20,
+		check: check, violated: true, decides: 0.3, share: 1, sample: 20,
 		evidence: []string{"deciding step", "rerun"},
 	}
 }

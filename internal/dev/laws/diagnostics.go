@@ -116,11 +116,11 @@ func diagnostics(lint func(*trial, files) dedalus.Diagnostics) Law {
 	evidence := []string{"all scenarios", "certified", "holds", "violated", "reached", "unreached",
 		"never fires", "holds only at", "trivial", "explanation", "proved"}
 	return Law{
-		check:       check,
-		preferences: preferences{mistakes: true},
-		share:       0.5,
-		decides:     0.7,
-		evidence:    evidence,
+		check:    check,
+		mistakes: true,
+		share:    0.5,
+		decides:  0.7,
+		evidence: evidence,
 	}
 }
 

@@ -58,11 +58,11 @@ func hints(lint func(*trial, files) dedalus.Diagnostics) Law {
 		}
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{mistakes: true},
-		share:       0.5,
-		decides:     0.3,
-		evidence:    []string{"dropped", "single-use", "lost-history"},
+		check:    check,
+		mistakes: true,
+		share:    0.5,
+		decides:  0.3,
+		evidence: []string{"dropped", "single-use", "lost-history"},
 	}
 }
 

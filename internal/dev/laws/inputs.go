@@ -37,7 +37,7 @@ func inputs(counts func(failure.Fault) bool) Law {
 		}
 	}
 	return Law{
-		check: check, preferences: preferences{required: []string{"queues"}},
+		check: check, required: []string{"queues"},
 		share: 1, decides: 0.3, evidence: []string{"input", "lose", "arrive"},
 	}
 }

@@ -73,8 +73,8 @@ func interleaving(network string, edit func(*prove.Result)) Law {
 		"p@k", "now", "localtime", "deadlines", "fifo", "linearizable", transientForm, "pre and post", "sometimes", "never",
 	}
 	return Law{
-		preferences: preferences{excluded: without(excluded, []string{network}), required: []string{network}, favored: "pauses"},
-		check:       check, share: 0.5, sample: 12, decides: 0.5, evidence: []string{"by steps", "by the checker"},
+		excluded: without(excluded, []string{network}), required: []string{network}, favored: "pauses",
+		check: check, share: 0.5, sample: 12, decides: 0.5, evidence: []string{"by steps", "by the checker"},
 	}
 }
 

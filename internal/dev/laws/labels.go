@@ -41,11 +41,11 @@ func labelled(edit func(*causes.Outcome)) Law {
 		}
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{additions: []func(*generator){bookWithInquiry}},
-		decides:     0.2,
-		evidence:    []string{"attempts", "quorum"},
-		share:       1,
+		check:     check,
+		additions: []func(*generator){bookWithInquiry},
+		decides:   0.2,
+		evidence:  []string{"attempts", "quorum"},
+		share:     1,
 	}
 }
 

@@ -50,11 +50,11 @@ func monotonic(kinds []faultKind) Law {
 		}
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{violated: true},
-		share:       1,
-		decides:     0.9,
-		evidence:    []string{"same run", "counterexample with faults"},
+		check:    check,
+		violated: true,
+		share:    1,
+		decides:  0.9,
+		evidence: []string{"same run", "counterexample with faults"},
 	}
 }
 

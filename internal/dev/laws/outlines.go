@@ -32,7 +32,7 @@ func outlined(edit func(*outline.Outline)) Law {
 		}
 	}
 	return Law{
-		check: check, preferences: preferences{violated: true}, decides: 0.5, share: 1.6,
+		check: check, violated: true, decides: 0.5, share: 1.6,
 		evidence: []string{"violation", "goal", "state", "fault", "messages", "last changes"},
 	}
 }

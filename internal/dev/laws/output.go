@@ -16,9 +16,9 @@ import (
 // files to dir.
 func Output(main Main, dir string) Law {
 	law := Law{
-		preferences: preferences{mistakes: true, violated: true},
-		share:       0.25,
-		decides:     0.9,
+		mistakes: true, violated: true,
+		share:   0.25,
+		decides: 0.9,
 	}
 	var weighted []command
 	for _, c := range commands {

@@ -44,11 +44,11 @@ func renewed(edit func(*causes.Outcome)) Law {
 		}
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{additions: []func(*generator){lease}},
-		decides:     0.2,
-		evidence:    []string{"renewal"},
-		share:       0.2,
+		check:     check,
+		additions: []func(*generator){lease},
+		decides:   0.2,
+		evidence:  []string{"renewal"},
+		share:     0.2,
 	}
 }
 

@@ -35,7 +35,7 @@ func Replay(main Main, dir string) Law {
 		sampleDecides: 30,
 		decides:       0.4,
 		evidence:      evidence,
-		preferences:   preferences{violated: true},
+		violated:      true,
 	}
 }
 

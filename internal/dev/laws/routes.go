@@ -45,11 +45,11 @@ func routed(edit func(*causes.Outcome)) Law {
 		t.checkEndOfWait(s, edit)
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{additions: []func(*generator){fallback, answeredWait}},
-		decides:     0.5,
-		evidence:    []string{"sufficient routes", "several routes", "undrawn kind", "pass", "counterexample", "wait"},
-		share:       0.5,
+		check:     check,
+		additions: []func(*generator){fallback, answeredWait},
+		decides:   0.5,
+		evidence:  []string{"sufficient routes", "several routes", "undrawn kind", "pass", "counterexample", "wait"},
+		share:     0.5,
 	}
 }
 

@@ -130,7 +130,7 @@ func (t *trial) compareRounds(s *subject, origin string, faults failure.Scenario
 
 // checkFinding checks that a brief search finds only real violations, and that shrinking keeps them.
 func (t *trial) checkFinding(s *subject) {
-	o := guided.Options{Options: verify.Options{Spec: s.Spec, Nodes: s.Nodes}, Pairs: t.IntN(2) == 0}
+	o := guided.Options{Spec: s.Spec, Nodes: s.Nodes, Pairs: t.IntN(2) == 0}
 	search, err := guided.New(s.Source().Datalog(), o)
 	if err != nil {
 		return

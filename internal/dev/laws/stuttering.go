@@ -24,11 +24,11 @@ func stuttering(excluded ...string) Law {
 		t.stutter(s, g)
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{excluded: excluded},
-		share:       1,
-		decides:     0.8,
-		evidence:    []string{"pause at time 1", "later pause"},
+		check:    check,
+		excluded: excluded,
+		share:    1,
+		decides:  0.8,
+		evidence: []string{"pause at time 1", "later pause"},
 	}
 }
 

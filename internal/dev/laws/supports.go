@@ -89,9 +89,9 @@ func supported(edit func(*causes.Outcome)) Law {
 		}
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{additions: []func(*generator){waitForAll, repeatPhase}},
-		decides:     0.5,
+		check:     check,
+		additions: []func(*generator){waitForAll, repeatPhase},
+		decides:   0.5,
 		evidence: []string{
 			"goal", "several supports", "cut", "wait for all",
 			"repeated phase", "folded phase", "route with a purpose",

@@ -51,7 +51,7 @@ func tolerated(limit meter.Work, edit func(*molly.Tolerance)) Law {
 	}
 	return Law{
 		check:         check,
-		preferences:   preferences{favored: "fault limit"},
+		favored:       "fault limit",
 		share:         0.25,
 		sample:        10,
 		sampleDecides: 6,

@@ -55,12 +55,12 @@ func transients(offset int) Law {
 		}
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{required: []string{transientForm}},
-		share:       1,
-		sample:      60,
-		decides:     0.9,
-		evidence:    []string{"overdue", "cleared", "least bound", "loop"},
+		check:    check,
+		required: []string{transientForm},
+		share:    1,
+		sample:   60,
+		decides:  0.9,
+		evidence: []string{"overdue", "cleared", "least bound", "loop"},
 	}
 }
 

@@ -32,7 +32,7 @@ func Waits() Law {
 		}
 	}
 	return Law{
-		check: check, preferences: preferences{violated: true}, decides: 0.5, share: 1, sample: 30,
+		check: check, violated: true, decides: 0.5, share: 1, sample: 30,
 		evidence: []string{"stuck run"},
 	}
 }

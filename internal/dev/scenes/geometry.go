@@ -24,12 +24,12 @@ func misdrawn(s *scene.Scene) (faults []string) {
 	for _, it := range s.Items {
 		switch {
 		case it.Class == "title":
-			drawn := ""
+			var drawn strings.Builder
 			for _, shape := range it.Shapes {
-				drawn += shape.(scene.Text).String
+				drawn.WriteString(shape.(scene.Text).String)
 			}
-			if squeeze(drawn) != squeeze(it.Title) {
-				faults = append(faults, fmt.Sprintf("the heading %q is drawn as %q", it.Title, drawn))
+			if squeeze(drawn.String()) != squeeze(it.Title) {
+				faults = append(faults, fmt.Sprintf("the heading %q is drawn as %q", it.Title, drawn.String()))
 			}
 		case it.Edge == nil:
 		case strings.HasPrefix(it.Class, "edge"):

@@ -167,7 +167,7 @@ func (r *reach) proof(kind string, asked model) claim {
 	m.CrashUntil = asked.CrashUntil
 	return claim{
 		kind: kind, model: m, narrowed: r.ProofSpec != nil,
-		proofTerms: proofTerms{Recovery: r.Recovery, Settle: r.Settle}, eventually: r.Eventually,
+		Recovery: r.Recovery, Settle: r.Settle, eventually: r.Eventually,
 	}
 }
 

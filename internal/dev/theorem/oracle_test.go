@@ -45,7 +45,7 @@ func pretend(t *testing.T, source, document string) *trial {
 		return exitPass, false
 	}
 	x := &trial{
-		program: program{source: source, patience: 40}, ctx: t.Context(), molly: molly,
+		source: source, patience: 40, ctx: t.Context(), molly: molly,
 		random: rand.New(rand.NewPCG(0, 0)), dir: t.TempDir(), counts: map[string]int{},
 	}
 	x.write(mainFile, source)
@@ -137,7 +137,7 @@ func TestCapsEndWithFaults(t *testing.T) {
 		t.Fatal(err)
 	}
 	for caps, want := range map[string]int{"n=3": 3, "n=4": 10} {
-		c := claim{model: m.withBounds(0, 0), proofTerms: proofTerms{Recovery: new(1), Caps: caps}}
+		c := claim{model: m.withBounds(0, 0), Recovery: new(1), Caps: caps}
 		if w, _ := c.windowOf(r, x.patience); w.last != want {
 			t.Errorf("the cap %s covers %d rounds, want %d", caps, w.last, want)
 		}
@@ -171,7 +171,7 @@ func TestBacklogExtendsPatience(t *testing.T) {
 		if fails := x.failsForGood(r); fails != wantFailure {
 			t.Errorf("the run is stuck: %v, want %v, in\n%s", fails, wantFailure, source)
 		}
-		timed := claim{model: m.withBounds(0, 0), proofTerms: proofTerms{Recovery: &x.patience}}
+		timed := claim{model: m.withBounds(0, 0), Recovery: &x.patience}
 		if w, _ := timed.windowOf(r, x.patience); timed.violation(r, w) == "" {
 			t.Errorf("the run recovers within %d rounds, so it does not test the backlog", x.patience)
 		}

@@ -40,7 +40,7 @@ func (t *trial) readReport(frontEnd, command string, p page, r report) {
 		return
 	}
 	if strings.Contains(headline, "every run") { // also if only a part is proved
-		t.require(source, headline, claim{proofTerms: proofTerms{Caps: r.caps}}.restrictions())
+		t.require(source, headline, claim{Caps: r.caps}.restrictions())
 	}
 	t.readScopes(source, p, r)
 	passes := strings.HasPrefix(headline, proved) || strings.HasPrefix(headline, certified)

@@ -114,7 +114,7 @@ func TestCommandsMustConfirmTheirClaims(t *testing.T) {
 	} {
 		x := pretend(t, lateNever+"transient waits;", c.document)
 		x.claims = []claim{{
-			model: model{Nodes: twoNodes}, defines: []string{"Top=9"}, proofTerms: proofTerms{Caps: "n=3", Recovery: new(2)},
+			model: model{Nodes: twoNodes}, defines: []string{"Top=9"}, Caps: "n=3", Recovery: new(2),
 			stated: &statedClaim{Summary: "recovers in 2 rounds, with Top=9, n=3", Command: c.command},
 		}}
 		x.confirmClaims()

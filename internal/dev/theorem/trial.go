@@ -196,21 +196,22 @@ func (t *trial) checkCertificate(proof result) {
 
 // test states a result of prove as an expectation of a proof.
 func (t *trial) test(proof proveDocument) {
-	expectation := "// expect:"
+	var expectation strings.Builder
+	expectation.WriteString("// expect:")
 	if proof.Settle {
-		expectation += " settle=yes"
+		expectation.WriteString(" settle=yes")
 	}
 	for _, limit := range splitCaps(proof.Caps) {
-		expectation += " cap=" + limit
+		expectation.WriteString(" cap=" + limit)
 	}
-	expectation += " → proved"
+	expectation.WriteString(" → proved")
 	if proof.Recovery != nil && t.random.IntN(2) == 0 { // a time that is too short must not pass
-		expectation += fmt.Sprint(" recovery=", max(*proof.Recovery-t.random.IntN(2), 0))
+		expectation.WriteString(fmt.Sprint(" recovery=", max(*proof.Recovery-t.random.IntN(2), 0)))
 	}
-	t.write(testFile, randprog.IgnoringDoubts(t.source+expectation))
+	t.write(testFile, randprog.IgnoringDoubts(t.source+expectation.String()))
 	var d testDocument
 	r := t.execute(&d, proofWork, "test", t.path(testFile))
-	t.log = append(t.log, "  "+expectation)
+	t.log = append(t.log, "  "+expectation.String())
 	if r.code == exitPass && proof.Verdict == counterexample {
 		t.fail("%s passes, but prove has a counterexample under the same caps", r.command)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/internal/explain/story"
@@ -115,14 +116,15 @@ func (b *builder) joinTwins() {
 	w := Words{b.Outline, wording.Labeler{Story: b.Story, Charted: true}} // with all columns
 	firsts := map[string]*Milestone{}
 	for _, m := range b.ordered() {
-		key := fmt.Sprintln(m.Time, m.phase, m.Kind, m.Conflict, m.Deciding, b.IsMarked(m),
-			m.Nodes[0] == "", w.Action(m), w.reads(m))
+		var key strings.Builder
+		key.WriteString(fmt.Sprintln(m.Time, m.phase, m.Kind, m.Conflict, m.Deciding, b.IsMarked(m),
+			m.Nodes[0] == "", w.Action(m), w.reads(m)))
 		for _, s := range m.Messages {
-			key += fmt.Sprintln(s.Node, s.Time, isLate(s), w.labels.Payload(s.Tuple))
+			key.WriteString(fmt.Sprintln(s.Node, s.Time, isLate(s), w.labels.Payload(s.Tuple)))
 		}
-		first := firsts[key]
+		first := firsts[key.String()]
 		if first == nil {
-			firsts[key] = m
+			firsts[key.String()] = m
 			b.Milestones = append(b.Milestones, m)
 			continue
 		}

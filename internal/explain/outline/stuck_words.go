@@ -45,11 +45,12 @@ func (w Words) repeats() (clauses []string) {
 		for _, m := range beat.Messages {
 			links.add(m.From, m.To())
 		}
-		text := w.labels.Payload(beat.Messages[0].Tuple)
+		var text strings.Builder
+		text.WriteString(w.labels.Payload(beat.Messages[0].Tuple))
 		for _, from := range links.keys {
-			text += " " + from + "→" + strings.Join(links.items[from], ",")
+			text.WriteString(" " + from + "→" + strings.Join(links.items[from], ","))
 		}
-		clauses = append(clauses, text+w.effect(beat.ignored))
+		clauses = append(clauses, text.String()+w.effect(beat.ignored))
 	}
 	clauses[0] = "Repeats " + wording.Every(loop.Period) + ": " + clauses[0]
 	return clauses

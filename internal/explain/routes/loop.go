@@ -216,7 +216,7 @@ func (l *loop) grow() error {
 // prune drops each guard, and each route but the first, that the others make unnecessary. It begins
 // with the latest, whose scenarios are the largest.
 func (l *loop) prune() error {
-	for i := len(l.Guards) - 1; i >= 0; i-- {
+	for i := range slices.Backward(l.Guards) {
 		all := l.Guards
 		l.Guards = slices.Delete(slices.Clone(all), i, i+1)
 		cut, err := l.findCut(false)

@@ -348,7 +348,7 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	if b.progress() {
 		last = fixed.EOT()
 	}
-	d.Fixed.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: last}}
+	d.Fixed.Violated = Claim{Relation: datalog.NoRelation, Time: last}
 	d.Fixed.builder.listRun()
 	for _, step := range d.Instead() {
 		step = d.Fixed.listed(step)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/internal/facts"
@@ -134,14 +135,14 @@ func (s *Story) FirstState(node string, omitted []string) (list []datalog.Fact) 
 // Broadcast returns a key that two messages of a node and round share if one rule sends both for the
 // same reason.
 func (s *Story) Broadcast(message *Step) string {
-	key := ""
+	var key strings.Builder
 	for _, event := range s.builder.readsOf(message).eventsAt(message.Time) {
-		key += fmt.Sprintln(event.Node, facts.KeyOf(event.Tuple))
+		key.WriteString(fmt.Sprintln(event.Node, facts.KeyOf(event.Tuple)))
 	}
 	if rule := s.Index.ruleOf(message); rule != nil {
-		key += rule.Pos.String()
+		key.WriteString(rule.Pos.String())
 	}
-	return key
+	return key.String()
 }
 
 // OmittedChanges counts the changes that a chart lacks because they are outside the slice.

@@ -145,7 +145,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact, rerunWork m
 // Whole lists a run without a violation. Its story has no derivation.
 func Whole(ctx context.Context, run *eval.Run) (*Story, error) {
 	b := newBuilder(ctx, run, run.Deliveries)
-	b.story.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: run.EOT()}}
+	b.story.Violated = Claim{Relation: datalog.NoRelation, Time: run.EOT()}
 	b.listRun()
 	return b.story, context.Cause(ctx)
 }

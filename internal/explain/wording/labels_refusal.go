@@ -88,11 +88,12 @@ func (w Labeler) Guard(g *facts.Guard, node string) string {
 		}
 		return w.Word("needs ", "¬") + w.Tuple(g.Tuple, node)
 	case datalog.Negative:
-		text := w.Word("has ", "") + w.Tuple(g.Tuple, node)
+		var text strings.Builder
+		text.WriteString(w.Word("has ", "") + w.Tuple(g.Tuple, node))
 		for _, test := range w.Index.Behind(g) {
-			text += w.Word(" with ", " ← ") + w.comparison(test)
+			text.WriteString(w.Word(" with ", " ← ") + w.comparison(test))
 		}
-		return text
+		return text.String()
 	default:
 		if v := g.Variables; g.IsThreshold() && g.Left == v[0].Name && !w.Neutral {
 			return fmt.Sprintf("needs %s %s %s, has %v", w.operand(v[0]), operators[g.Op], g.Right, v[0].Value)

@@ -357,11 +357,12 @@ func (p Prose) refusesAnother(refusal *story.Step) bool {
 
 // obstacle describes the guard of a refusal, with the comparisons behind it.
 func (p Prose) obstacle(g *facts.Guard, node string) string {
-	text := p.guard(g, node)
+	var text strings.Builder
+	text.WriteString(p.guard(g, node))
 	for i, test := range p.Index.Behind(g) {
-		text += [...]string{" with ", " and "}[min(i, 1)] + p.comparison(test, "")
+		text.WriteString([...]string{" with ", " and "}[min(i, 1)] + p.comparison(test, ""))
 	}
-	return text
+	return text.String()
 }
 
 // guard describes a premise that fails.

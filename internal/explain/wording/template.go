@@ -86,11 +86,12 @@ func columnNamed(names, captions []string, field string) (int, error) {
 
 // Fill writes the label for the values of a tuple.
 func (t Template) Fill(value func(column int) string) string {
-	text := t.Texts[0]
+	var text strings.Builder
+	text.WriteString(t.Texts[0])
 	for i, column := range t.Columns {
-		text += value(column) + t.Texts[i+1]
+		text.WriteString(value(column) + t.Texts[i+1])
 	}
-	return text
+	return text.String()
 }
 
 // forPattern drops the wildcards at the end of a label, unless a word names them.

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -58,18 +59,19 @@ func (t *Tool) RegisterFormat(c *cobra.Command, json *bool) {
 // RegisterFormats is [Tool.RegisterFormat] for other formats. The first is the default.
 func (t *Tool) RegisterFormats(c *cobra.Command, json *bool, formats ...Format) {
 	RegisterJSON(c, json)
-	usage := "output format"
+	var usage strings.Builder
+	usage.WriteString("output format")
 	var names []string
 	for _, format := range formats {
 		names = append(names, formatNames[format])
 		switch format {
 		case GitHub:
-			usage += "; github adds annotations for GitHub Actions (docs/ci.md)"
+			usage.WriteString("; github adds annotations for GitHub Actions (docs/ci.md)")
 		case LaTeX:
-			usage += "; latex is for the table of a range"
+			usage.WriteString("; latex is for the table of a range")
 		}
 	}
-	flagvalue.Among(c, &t.Output.Format, "format", usage, names, formats...)
+	flagvalue.Among(c, &t.Output.Format, "format", usage.String(), names, formats...)
 	c.PreRunE = func(c *cobra.Command, args []string) error {
 		if len(args) > 0 {
 			t.Concerning(args[0])

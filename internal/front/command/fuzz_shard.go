@@ -77,7 +77,7 @@ func (s *Set) mergeFuzz(m *Merge) error {
 			}
 		})
 	}
-	t := &Target{Subject: Subject{System: &node.System{Name: c.System, Nodes: c.Nodes}, Words: c.Target}}
+	t := &Target{System: &node.System{Name: c.System, Nodes: c.Nodes}, Words: c.Target}
 	found, err := t.Fuzz(s.Context(), o)
 	if found == nil || s.Context().Err() != nil {
 		return cmp.Or(err, context.Cause(s.Context()))

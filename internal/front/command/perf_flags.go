@@ -86,7 +86,7 @@ func (f *perfFlags) register(c *cobra.Command) {
 // options validates the flags, reads the files and applies the flags to the model.
 func (f *perfFlags) options(set *pflag.FlagSet) (o perf.Options, err error) {
 	given := set.Changed
-	for _, name := range strings.Fields("runs learn slowdown deadline horizon events continuations") {
+	for name := range strings.FieldsSeq("runs learn slowdown deadline horizon events continuations") {
 		if v := set.Lookup(name).Value.String(); given(name) && (v == "0" || v == "0s" || v[0] == '-') {
 			return o, fmt.Errorf("--%s %s: must be positive", name, v)
 		}

@@ -312,8 +312,7 @@ func (s *Server) Open(t *trace.Trace) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	err := s.session.Open(t)
-	var differs *trace.Difference
-	if errors.As(err, &differs) {
+	if differs, ok := errors.AsType[*trace.Difference](err); ok {
 		s.message = "cannot replay the whole trace: " + differs.Error()
 		return nil
 	}

@@ -121,7 +121,7 @@ func New(ctx context.Context, p *molly.Program, o molly.Options, axes Axes) (*Ta
 		if err != nil {
 			return nil, &PointError{t.Axes.Describe(at), err}
 		}
-		t.Cells = append(t.Cells, Cell{Problem: problem, Result: Result{Verdict: Unchecked}})
+		t.Cells = append(t.Cells, Cell{Problem: problem, Verdict: Unchecked})
 	}
 	return t, nil
 }
@@ -177,7 +177,7 @@ func (t *Table) survey(ctx context.Context, searches Searches, finished func(cel
 		isCut := short.Err() != nil && ctx.Err() == nil
 		cancel()
 		if isCut && t.Cells[i].Verdict != Counterexample {
-			t.Cells[i] = Cell{Problem: t.Cells[i].Problem, Result: Result{Verdict: Unchecked}}
+			t.Cells[i] = Cell{Problem: t.Cells[i].Problem, Verdict: Unchecked}
 			if open == nil { // the safe cells are slow, so the counterexamples should come first
 				slices.Reverse(order[k+1:])
 			}

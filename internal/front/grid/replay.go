@@ -43,7 +43,7 @@ func (t *Table) replayOthers(ctx context.Context, i int) (undecided error) {
 		}
 		found, err := other.Failure.replay(ctx, cell.Problem, problem)
 		if found != nil {
-			*cell = Cell{Problem: cell.Problem, Result: Result{Verdict: Counterexample, Failure: found}}
+			*cell = Cell{Problem: cell.Problem, Verdict: Counterexample, Failure: found}
 			cell.Origin, cell.Overruled = other.Point, true
 			return nil
 		}

@@ -266,7 +266,7 @@ func (f *flags) complete(set *pflag.FlagSet, args []string) error {
 	if err := cmp.Or(f.resolveNodes(set), f.resolveAvailability()); err != nil {
 		return err
 	}
-	for _, name := range strings.Fields("runs test-count key-count max-writes-per-key max-txn-length") {
+	for name := range strings.FieldsSeq("runs test-count key-count max-writes-per-key max-txn-length") {
 		if n, _ := set.GetInt(name); n < 1 && set.Changed(name) {
 			return option.Errorf(name, " %d: must be at least 1", n)
 		}

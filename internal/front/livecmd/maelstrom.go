@@ -81,7 +81,7 @@ The guide is docs/live.md.
 		set.Bool(name, false, "")
 		set.Lookup(name).Hidden = true
 	}
-	for _, name := range strings.Fields("cluster isolate runs no-minimize shard shard-dir campaign-id") {
+	for name := range strings.FieldsSeq("cluster isolate runs no-minimize shard shard-dir campaign-id") {
 		set.Lookup(name).Hidden = true
 	}
 

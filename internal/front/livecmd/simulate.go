@@ -69,7 +69,7 @@ Exit codes: 0 all runs pass, 1 violation, 2 invalid input, or a program does not
 	set.Lookup("nemesis").Usage = "`faults` to inject: " + strings.Join(live.SimulatedFaults, ", ") + ", all or none; " +
 		"by name also " + live.ReplyLoss
 	set.Lookup("jobs").Usage = "run `N` simulations at a time (default: all cores)"
-	for _, name := range strings.Fields("bin cluster simulate isolate node-count test-count strategy crash " +
+	for name := range strings.FieldsSeq("bin cluster simulate isolate node-count test-count strategy crash " +
 		"lineage epsilon peek unmask replays") {
 		set.Lookup(name).Hidden = true
 	}

@@ -119,7 +119,7 @@ func (n *snapshot) nodeNames(path string, skip *syntax.Clause) (names []string) 
 		}
 		for _, t := range f.Comments() {
 			body, ok := strings.CutPrefix(t.Value, "//")
-			for _, word := range strings.Fields(body) {
+			for word := range strings.FieldsSeq(body) {
 				key, list, _ := strings.Cut(word, "=")
 				if key == roleKey {
 					_, list, _ = strings.Cut(list, "=")

@@ -288,18 +288,19 @@ func rewritten(p *program, id int) []string {
 
 // explainVariable describes a variable's type and the premise that binds it.
 func (q *request) explainVariable(s symbol) string {
-	doc := "variable `" + s.name + "`"
+	var doc strings.Builder
+	doc.WriteString("variable `" + s.name + "`")
 	if typ := q.typeOf(s); typ != datalog.Unknown {
-		doc += ": " + typ.String()
+		doc.WriteString(": " + typ.String())
 	}
 	o := binding(q.allOccurrences(s))
 	roles := o.clause.Roles()
 	for _, a := range atomsOf(o.clause, roles) {
 		if a.name < o.index && o.index < a.closed && roles[a.name] != syntax.RoleHead {
-			doc += "\n\nBound by `" + oneLine(o.clause.Tokens[a.name:a.end]) + "`"
+			doc.WriteString("\n\nBound by `" + oneLine(o.clause.Tokens[a.name:a.end]) + "`")
 		}
 	}
-	return doc
+	return doc.String()
 }
 
 // typeOf returns a variable's type, or Unknown if the program has errors.

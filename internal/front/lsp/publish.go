@@ -71,7 +71,7 @@ func (p *publisher) publishLatest() {
 
 // send publishes a file's diagnostics, unless the client already has them.
 func (p *publisher) send(n *snapshot, path string, list []finding) {
-	params := sent{publishDiagnosticsParams: publishDiagnosticsParams{URI: n.uri(path), Diagnostics: []Diagnostic{}}}
+	params := sent{URI: n.uri(path), Diagnostics: []Diagnostic{}}
 	if d := n.docs[path]; d != nil {
 		params.Version, params.opening = &d.version, d.opening
 	}

@@ -17,8 +17,7 @@ import (
 
 // code returns the JSON-RPC code of an error.
 func code(err error) int64 {
-	var e *jsonrpc2.Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*jsonrpc2.Error](err); ok {
 		return e.Code
 	}
 	return 0
@@ -183,7 +182,7 @@ func slow(t *testing.T, dir string) string {
 		t.Fatal(err)
 	}
 	lines := []string{"// molly: eot=40 eff=39 crashes=2 restarts=2 delay=5 twice=yes nodes=a,b,c"}
-	for _, line := range strings.Split(string(text), "\n") {
+	for line := range strings.SplitSeq(string(text), "\n") {
 		if !strings.HasPrefix(line, "// molly:") && !strings.HasPrefix(line, "// expect:") {
 			lines = append(lines, line)
 		}

@@ -278,17 +278,18 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	}
 	var list []job
 	// The title of a doubt has its line, and a lint:ignore comment can change the verdict.
-	text := p.canonical() + verify.DoubtsIn(p.loaded.Program, p.loaded.Warnings).Describe()
+	var text strings.Builder
+	text.WriteString(p.canonical() + verify.DoubtsIn(p.loaded.Program, p.loaded.Warnings).Describe())
 	for _, comment := range p.loaded.Ignores() {
-		text += fmt.Sprint("\x00", comment.Pos, comment.Code, comment.Whole)
+		text.WriteString(fmt.Sprint("\x00", comment.Pos, comment.Code, comment.Whole))
 	}
 	if at := p.loaded.Settings().Pos; at.IsValid() {
-		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
-			return s.verdicts.verifyDirective(ctx, text, path, p.loaded)
+		list = append(list, job{key: text.String(), line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
+			return s.verdicts.verifyDirective(ctx, text.String(), path, p.loaded)
 		}})
 	}
 	for _, e := range p.expected {
-		list = append(list, job{key: text + "\x00" + e.String() + "\x00" + strings.Join(e.Nodes, ","), line: e.Pos.Line, name: e.Place(),
+		list = append(list, job{key: text.String() + "\x00" + e.String() + "\x00" + strings.Join(e.Nodes, ","), line: e.Pos.Line, name: e.Place(),
 			ask: func(ctx context.Context) (string, error) {
 				return checkExpectation(ctx, p.loaded, e)
 			}})

@@ -102,7 +102,7 @@ func describeRun(sc failure.Scenario) string {
 // faultsOf parses faults in the syntax of expectations, such as "omit=a:b:1 crash=c@2".
 func faultsOf(q *molly.Question, written string) (failure.Scenario, error) {
 	var faults []failure.Fault
-	for _, word := range strings.Fields(written) {
+	for word := range strings.FieldsSeq(written) {
 		f, err := failure.ParseFault(word, q.Nodes)
 		if err == nil {
 			f, err = offered.Find(q.Datalog(), q.Spec.Inputs, f)

@@ -52,11 +52,11 @@ func expected(t *testing.T) []asked {
 			}
 		}
 	}
-	simple := engine.Execution{Project: engine.Project{Main: "delivery/simple.ded"}, Scenario: failure.NewScenario(failure.Omit("a", "b", 1)).Faults()}
+	simple := engine.Execution{Main: "delivery/simple.ded", Scenario: failure.NewScenario(failure.Omit("a", "b", 1)).Faults()}
 	return append(volume.Every(23, list),
 		asked{"check", engine.Asked{Project: simple.Project, Show: "delivery/network.ded"}},
-		asked{"check", engine.Asked{Project: engine.Project{Main: "x.ded", Files: map[string]string{"x.ded": "p(X) :- q(Y);\n\"🙂\" = notin"}}, Show: "x.ded"}},
-		asked{"verify", engine.Wanted{Project: engine.Project{Main: "delivery/classic.ded"}, All: true}},
+		asked{"check", engine.Asked{Main: "x.ded", Files: map[string]string{"x.ded": "p(X) :- q(Y);\n\"🙂\" = notin"}, Show: "x.ded"}},
+		asked{"verify", engine.Wanted{Main: "delivery/classic.ded", All: true}},
 		asked{"why", engine.Why{Execution: simple, Goal: `log("b", _)@2`}},
 		asked{"why", engine.Why{Execution: simple, Goal: `log("c", "hello")@4`, Full: true}},
 		asked{"why", engine.Why{Execution: simple, Goal: `log("c"`}},

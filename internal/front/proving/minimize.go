@@ -86,7 +86,7 @@ func (a *Attempt) explainLoop(ctx context.Context) error {
 	q, witness := a.Question, a.Proof.Witness
 	transient := q.Datalog().TransientOf(witness.Violated[0].Fact)
 	problem := decide.Problem{
-		Program: q.Source().Datalog(), Options: verify.Options{Spec: q.Spec, Nodes: q.Nodes, Outcomes: q.Outcomes},
+		Program: q.Source().Datalog(), Spec: q.Spec, Nodes: q.Nodes, Outcomes: q.Outcomes,
 	}
 	if why.Outlook.Clears == 0 || transient != nil || problem.LoopSustains(ctx, witness) {
 		a.Proof.Looping, a.Proof.Why = looping, why

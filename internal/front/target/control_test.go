@@ -7,7 +7,6 @@ import (
 
 	"molly/explore/fuzz"
 	"molly/internal/dev/tier"
-	"molly/internal/front/command"
 	"molly/internal/front/target"
 	"molly/node"
 )
@@ -24,7 +23,7 @@ func TestControl(t *testing.T) {
 		t.Run(s.Name, func(t *testing.T) {
 			events := 0
 			for _, fifo := range []bool{false, true} {
-				x, err := target.Open(t.Context(), []string{s.Name}, target.Options{Common: command.Common{FIFO: fifo}})
+				x, err := target.Open(t.Context(), []string{s.Name}, target.Options{FIFO: fifo})
 				if err != nil {
 					t.Fatal(err)
 				}

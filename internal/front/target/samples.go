@@ -131,7 +131,7 @@ func (s Sample) open(o Options) (*command.Target, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &command.Target{Subject: command.Subject{System: system, Commands: s.Commands, Plan: s.Plan}, Close: func() {}}, nil
+	return &command.Target{System: system, Commands: s.Commands, Plan: s.Plan, Close: func() {}}, nil
 }
 
 // bugSwitch is the underlying type of each sample's Bug. It describes a field of the struct B.

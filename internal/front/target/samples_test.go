@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/front/command"
 	"molly/internal/front/target"
 	"molly/node"
 )
@@ -17,7 +16,7 @@ import (
 func TestSamples(t *testing.T) {
 	for _, s := range target.Samples() {
 		for _, bugs := range append([]target.Bug{{}}, s.Bugs...) {
-			o := target.Options{Common: command.Common{FIFO: true}}
+			o := target.Options{FIFO: true}
 			if bugs.Name != "" {
 				o.Bugs = []string{bugs.Name}
 			}

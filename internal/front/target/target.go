@@ -263,5 +263,5 @@ func listenAddress(address string) string {
 // untilDone returns a target whose processes are killed when a context ends, even during a step.
 func untilDone(ctx context.Context, s *node.System, done func()) *command.Target {
 	stop := context.AfterFunc(ctx, done)
-	return &command.Target{Subject: command.Subject{System: s}, Close: func() { stop(); done() }}
+	return &command.Target{System: s, Close: func() { stop(); done() }}
 }

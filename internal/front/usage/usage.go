@@ -93,7 +93,7 @@ func group(annotation string, entries []entry) (text string, rest []entry) {
 	for line := range strings.Lines(annotation) {
 		title, names, _ := strings.Cut(line, "\t")
 		var members []entry
-		for _, name := range strings.Fields(names) {
+		for name := range strings.FieldsSeq(names) {
 			if i := slices.IndexFunc(entries, func(e entry) bool { return e.name == name }); i >= 0 {
 				members = append(members, entries[i])
 				entries = slices.Delete(entries, i, i+1)
@@ -108,11 +108,12 @@ func section(title string, entries []entry) string {
 	if len(entries) == 0 || title == "" {
 		return ""
 	}
-	out := "\n" + title + ":\n"
+	var out strings.Builder
+	out.WriteString("\n" + title + ":\n")
 	for _, e := range entries {
-		out += e.text
+		out.WriteString(e.text)
 	}
-	return out
+	return out.String()
 }
 
 func commands(c *cobra.Command) (list []entry) {

@@ -119,13 +119,13 @@ func (a atom) String() string {
 
 // fault returns the fault or input that an atom names.
 func (a atom) fault() (failure.Fault, bool) {
-	types := ""
+	var types strings.Builder
 	for _, v := range a.args {
-		types += v.Type().String() + " "
+		types.WriteString(v.Type().String() + " ")
 	}
 	text := func(i int) string { return a.args[i].Text() }
 	number := func(i int) int { return int(a.args[i].Number()) }
-	switch a.name + ": " + types {
+	switch a.name + ": " + types.String() {
 	case "omit: string string integer ":
 		return failure.Omit(text(0), text(1), number(2)), true
 	case "late: string string integer integer ":

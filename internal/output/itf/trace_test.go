@@ -33,7 +33,7 @@ func TestITFNames(t *testing.T) {
 	contextual := []string{"of", "get", "set"} // valid as names everywhere
 	var all []string
 	for _, words := range keywords {
-		for _, w := range strings.Fields(words) {
+		for w := range strings.FieldsSeq(words) {
 			if !slices.Contains(all, w) && w != "in" && w != "notin" {
 				all = append(all, w)
 			}
@@ -91,7 +91,7 @@ func TestITFNames(t *testing.T) {
 	}
 	walk(document)
 	for language, words := range keywords {
-		for _, w := range strings.Fields(words) {
+		for w := range strings.FieldsSeq(words) {
 			if fields[w] && !slices.Contains(contextual, w) {
 				t.Errorf("%s is a keyword of %s", w, language)
 			}

@@ -15,11 +15,11 @@ func TestSuites(t *testing.T) {
 	two := &node.Violation{Fingerprint: "two hold the lock", Text: "c1 and c2 hold the lock"}
 	saved := &trace.Trace{Records: []trace.Record{{N: 0}, {N: 1, Violation: two}}}
 	suites := junit.OfTraces([]*replay.Result{
-		{File: replay.File{Name: "a/1.trace", Trace: saved}, Status: replay.Violated, Violation: two, At: 1},
-		{File: replay.File{Name: "a/2.trace"}, Status: replay.Unreadable, Err: errors.New("no trace")},
-		{File: replay.File{Name: "b/1.trace", Trace: saved}, Status: replay.OK},
-		{File: replay.File{Name: "a/3.trace", Trace: saved}, Status: replay.Violated, Violation: two, At: 1, Accepted: true},
-		{File: replay.File{Name: "b/2.trace", Trace: saved}, Status: replay.NotReached},
+		{Name: "a/1.trace", Trace: saved, Status: replay.Violated, Violation: two, At: 1},
+		{Name: "a/2.trace", Status: replay.Unreadable, Err: errors.New("no trace")},
+		{Name: "b/1.trace", Trace: saved, Status: replay.OK},
+		{Name: "a/3.trace", Trace: saved, Status: replay.Violated, Violation: two, At: 1, Accepted: true},
+		{Name: "b/2.trace", Trace: saved, Status: replay.NotReached},
 	}, func(r *replay.Result) string { return "again " + r.Name })
 	if len(suites) != 2 || suites[0].Name != "a" || suites[0].Tests != 3 || suites[0].Failures != 1 || suites[0].Errors != 1 || suites[1].Tests != 2 || suites[1].Skipped != 1 {
 		t.Fatalf("%+v", suites)

@@ -25,7 +25,7 @@ const (
 // earlier row than its predecessor. Of a long failure, it shows the same operations as the report.
 func Diagram(t *live.Trace, bodies bool) viz.Trace {
 	d := &diagramBuilder{
-		Trace:     viz.Trace{Title: t.Config.Workload, Nodes: places(t), First: 1},
+		Title: t.Config.Workload, Nodes: places(t), First: 1,
 		source:    t,
 		converges: workload.Find(t.Config.Workload).Converges,
 		clock:     map[string]int{},

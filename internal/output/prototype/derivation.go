@@ -18,7 +18,7 @@ func derivation(ctx context.Context, run *eval.Run, relations []datalog.RelID) (
 	var goals []provenance.Goal
 	for _, relation := range relations {
 		for _, h := range run.History(relation, run.EOT()) {
-			goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: relation, Args: h.Tuple, Time: run.EOT()}})
+			goals = append(goals, provenance.Goal{Relation: relation, Args: h.Tuple, Time: run.EOT()})
 		}
 	}
 	if len(goals) == 0 {

@@ -109,8 +109,7 @@ func fill(t *testing.T, folder string, p *datalog.Program, o verify.Options) boo
 	v, err := log.Search(t.Context(), o, func(ctx context.Context, o verify.Options) (*verify.Verdict, error) {
 		return verify.Verify(ctx, p, o)
 	})
-	var wrong *verify.ProgramError
-	if errors.As(err, &wrong) {
+	if _, ok := errors.AsType[*verify.ProgramError](err); ok {
 		return false
 	}
 	if err != nil {

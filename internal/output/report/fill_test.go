@@ -43,7 +43,7 @@ func searched(t *testing.T, strategy verify.Strategy, limit int) (Search, []samp
 		t.Fatal(err)
 	}
 	return Search{
-		Source: sample.Source{Name: "logs", Run: w.Judge, Space: w.Space}, Program: p, Verdict: v,
+		Name: "logs", Run: w.Judge, Space: w.Space, Program: p, Verdict: v,
 		Stated:   text.State(text.Subject{Files: []string{"logs"}, Program: p.Datalog(), Spec: o.Spec}, text.Search{Verdict: v}, text.Explained{}),
 		Warnings: dedalus.Diagnostics{{Severity: dedalus.Warning, Message: "a warning"}},
 		Command:  "search", Replay: func(sc failure.Scenario) string { return "run " + sc.String() },
@@ -124,10 +124,9 @@ never(N) :- got(N), closed(N);
 	if err != nil {
 		t.Fatal(err)
 	}
-	f := &filler{Search: Search{
-		Source: sample.Source{Name: "late", Run: w.Judge, Space: w.Space}, Program: p, Verdict: v,
-		Replay: func(failure.Scenario) string { return "" },
-	}}
+	f := &filler{
+		Name: "late", Run: w.Judge, Space: w.Space, Program: p, Verdict: v,
+		Replay: func(failure.Scenario) string { return "" }}
 	if got := f.invariant(); !slices.Equal(got, []string{"never must be empty at every time", "never(N) :- got(N), closed(N);"}) {
 		t.Errorf("%q", got)
 	}
@@ -180,7 +179,7 @@ func TestPersistentInvariant(t *testing.T) {
 	if p == nil {
 		t.Fatal(found)
 	}
-	f := &filler{Search: Search{Program: p, Verdict: &verify.Verdict{Spec: failure.Spec{EOT: 3}}}}
+	f := &filler{Program: p, Verdict: &verify.Verdict{Spec: failure.Spec{EOT: 3}}}
 	if got := f.invariant(); !slices.Equal(got, []string{"every run must contain the failure-free run's tuples at time 3 in p, q"}) {
 		t.Errorf("%q", got)
 	}

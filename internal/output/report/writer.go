@@ -99,7 +99,7 @@ func (w *Writer) Draw(e Execution) Drawing {
 
 // add adds a picture under a new tab.
 func (d *Drawing) add(tab, name string, s *scene.Scene) {
-	d.pictures = append(d.pictures, picture{pictureData: pictureData{Tab: tab}, name: name, shown: s})
+	d.pictures = append(d.pictures, picture{Tab: tab, name: name, shown: s})
 }
 
 // lineage adds a lineage diagram, if there is one, and an expanded version if it is folded.

@@ -25,7 +25,7 @@ func scenariosOf(runs []Run) string {
 // A report prefers counterexamples to other runs, and then the runs that differ most.
 func TestChoose(t *testing.T) {
 	finding := func(tuple string, faults ...failure.Fault) Run {
-		return Run{Scenario: faults, Finding: &verify.Finding{Judged: verify.Judged{Violated: []verify.Violation{{Fact: datalog.Fact{Args: []datalog.Value{datalog.String(tuple)}}}}}}}
+		return Run{Scenario: faults, Finding: &verify.Finding{Violated: []verify.Violation{{Args: []datalog.Value{datalog.String(tuple)}}}}}
 	}
 	held := func(faults ...failure.Fault) Run { return Run{Scenario: faults} }
 	list := []Run{

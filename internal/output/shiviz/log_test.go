@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -80,9 +81,7 @@ func TestShiVizClocks(t *testing.T) {
 				k := map[string]int{}
 				for before := time - 1; before >= 0; before-- {
 					if have, ok := known[event{n, before}]; ok {
-						for o, c := range have {
-							k[o] = c
-						}
+						maps.Copy(k, have)
 						break
 					}
 				}

@@ -2,6 +2,7 @@ package souffle
 
 import (
 	"fmt"
+	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/rewrite"
@@ -69,11 +70,11 @@ func (e *encoder) results() {
 	e.section("invariant violations")
 	e.line(".decl Violated(%s)", columns(p.Relations[p.Pre].Types))
 	e.line(".output Violated")
-	fair := ""
+	var fair strings.Builder
 	for t := max(e.Spec.EFF, 1); p.Starving() != datalog.NoRelation && t <= e.Spec.EOT; t++ {
-		fair += fmt.Sprintf(", !%s(_)", e.at(p.Starving(), t))
+		fair.WriteString(fmt.Sprintf(", !%s(_)", e.at(p.Starving(), t)))
 	}
-	e.line("Violated(%s) :- %s(%s), !%s(%s)%s.", x, e.at(p.Pre, e.Spec.EOT), x, e.at(p.Post, e.Spec.EOT), x, fair)
+	e.line("Violated(%s) :- %s(%s), !%s(%s)%s.", x, e.at(p.Pre, e.Spec.EOT), x, e.at(p.Post, e.Spec.EOT), x, fair.String())
 }
 
 // step writes the facts and rules that derive the tuples of one round.

@@ -95,8 +95,7 @@ func Failed(f expect.Tested, include []string, x expect.Result) (d dedalus.Diagn
 	if x.Holds() || x.NotReached {
 		return d, false
 	}
-	var program *verify.ProgramError
-	if errors.As(x.Err, &program) {
+	if program, ok := errors.AsType[*verify.ProgramError](x.Err); ok {
 		d = Overflow(f.Program, program)
 		d.Notes = append(d.Notes, dedalus.Note{Pos: x.Pos, Text: "expected here", Line: f.Program.Line(x.Pos)})
 		return d, true

@@ -13,11 +13,12 @@ import (
 // tableHead prints the header of a sweep's table. It uses only MaxEOT, MinCrashes and MaxCrashes of
 // the options.
 func tableHead(w io.Writer, o sweep.Options) error {
-	line := "\n EOT"
+	var line strings.Builder
+	line.WriteString("\n EOT")
 	for crashes := o.MinCrashes; crashes <= o.MaxCrashes; crashes++ {
-		line += fmt.Sprintf("  %-*s", columnWidth(o, crashes), crashCount(crashes))
+		line.WriteString(fmt.Sprintf("  %-*s", columnWidth(o, crashes), crashCount(crashes)))
 	}
-	_, err := fmt.Fprintf(w, "%s\n", strings.TrimRight(line, " "))
+	_, err := fmt.Fprintf(w, "%s\n", strings.TrimRight(line.String(), " "))
 	return err
 }
 
@@ -28,14 +29,15 @@ func columnWidth(o sweep.Options, crashes int) int {
 
 // tableRow prints a row of the table, with a symbol for each EFF from 1.
 func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row, checked bool) error {
-	line := fmt.Sprintf("%4d", r.EOT)
+	var line strings.Builder
+	line.WriteString(fmt.Sprintf("%4d", r.EOT))
 	for i, signs := range rowSigns(style, r, checked) {
-		line += "  " + signs
+		line.WriteString("  " + signs)
 		if i+1 < len(r.Cells) {
-			line += strings.Repeat(" ", columnWidth(o, o.MinCrashes+i)-len(r.Cells[i]))
+			line.WriteString(strings.Repeat(" ", columnWidth(o, o.MinCrashes+i)-len(r.Cells[i])))
 		}
 	}
-	_, err := fmt.Fprintf(w, "%s\n", line)
+	_, err := fmt.Fprintf(w, "%s\n", line.String())
 	return err
 }
 

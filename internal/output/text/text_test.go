@@ -336,7 +336,7 @@ func TestHazardAndCount(t *testing.T) {
 		g.title("count of %s", s.Name())
 		g.do(text.Count(g, text.Style{}, s, tally, chances, time.Second))
 		g.title("curve of %s", s.Name())
-		g.do(text.Curve(g, append(chances, verify.ChanceAt{Rates: verify.Rates{Loss: "1", Crash: "1"}, Chance: verify.Chance{Violating: new(big.Float), Admissible: new(big.Float)}})))
+		g.do(text.Curve(g, append(chances, verify.ChanceAt{Loss: "1", Crash: "1", Violating: new(big.Float), Admissible: new(big.Float)})))
 	}
 	g.compare("hazard", "What the failure-free run suggests, and how many scenarios violate the invariant: text.Hazard, text.Count, text.Curve.")
 }

@@ -16,7 +16,7 @@ func TestSince(t *testing.T) {
 	vacuous := &verify.Verdict{Kind: verify.Certified, Spec: spec, Vacuous: true}
 	unknown := &verify.Verdict{Kind: verify.Unknown, Spec: spec, Reason: "timed out"}
 	found := func(faults ...failure.Fault) *verify.Verdict {
-		return &verify.Verdict{Kind: verify.Counterexample, Spec: spec, Findings: []verify.Finding{{Judged: verify.Judged{Scenario: failure.NewScenario(faults...)}}}}
+		return &verify.Verdict{Kind: verify.Counterexample, Spec: spec, Findings: []verify.Finding{{Scenario: failure.NewScenario(faults...)}}}
 	}
 	lost, other := found(failure.Omit("a", "b", 1)), found(failure.Omit("a", "c", 1))
 	wider := &verify.Verdict{Kind: verify.Certified, Spec: failure.Spec{EOT: 6, EFF: 4, Crashes: 1}}

@@ -146,8 +146,8 @@ func (d *derivation) object(t reflect.Type) *schema {
 
 // fields adds the keys of a struct, and of those that are embedded in it.
 func (d *derivation) fields(t reflect.Type, s *schema) {
-	for i := range t.NumField() {
-		f := t.Field(i)
+	for f := range t.Fields() {
+		f := f
 		key, options, _ := strings.Cut(f.Tag.Get("json"), ",")
 		if f.Anonymous && key == "" {
 			d.fields(f.Type, s)

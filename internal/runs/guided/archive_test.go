@@ -9,7 +9,6 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
 	"molly/internal/runs/rounds"
-	"molly/verify"
 )
 
 func TestAbstractionIgnoresOnlyNamesAndGaps(t *testing.T) {
@@ -64,7 +63,7 @@ func TestSearchStartsAfreshWhenValuesAccumulate(t *testing.T) {
 	if problems.HasErrors() {
 		t.Fatal(problems)
 	}
-	o := Options{Options: verify.Options{Spec: failure.Spec{EOT: 96}, Nodes: []string{"a", "b"}}}
+	o := Options{Spec: failure.Spec{EOT: 96}, Nodes: []string{"a", "b"}}
 	s, err := newSearch(source.Datalog(), o, 0, maxMembers)
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,6 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/verify"
 )
 
 // The first step would take minutes. It is charged and abandoned, and is no finding.
@@ -16,7 +15,7 @@ func TestLongStepIsAbandoned(t *testing.T) {
 	if p == nil {
 		t.Fatal(found.Errors())
 	}
-	s, err := New(p.Datalog(), Options{Options: verify.Options{Spec: failure.Spec{EOT: 2}, Nodes: []string{"a"}}})
+	s, err := New(p.Datalog(), Options{Spec: failure.Spec{EOT: 2}, Nodes: []string{"a"}})
 	if err != nil {
 		t.Fatal(err)
 	}

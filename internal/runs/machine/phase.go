@@ -96,7 +96,7 @@ func (s *Spec) compilePhase(rules []*datalog.Rule, decided []bool) *Phase {
 	}
 	components, _ := datalog.Stratify(int(s.self), edges) // the loader has rejected strict cycles
 	for _, component := range components {
-		l := layer{stratum: stratum{Stratum: component}}
+		l := layer{Stratum: component}
 		for _, id := range component.Relations {
 			l.rules = append(l.rules, byTarget[target{id, datalog.Deductive}]...)
 			inputs := s.decidedWith(id)
@@ -110,7 +110,7 @@ func (s *Spec) compilePhase(rules []*datalog.Rule, decided []bool) *Phase {
 	}
 	for id := range s.self {
 		for _, timing := range []datalog.Timing{datalog.Inductive, datalog.Asynchronous} {
-			phase.add(layer{stratum: stratum{rules: byTarget[target{id, timing}]}})
+			phase.add(layer{rules: byTarget[target{id, timing}]})
 		}
 	}
 	return phase

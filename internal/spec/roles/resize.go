@@ -135,19 +135,20 @@ func extendRestrictions(spec failure.Spec, nodes, old, added []string) failure.S
 		}
 		return []string{node}
 	}
-	links := string(spec.Lossy)
+	var links strings.Builder
+	links.WriteString(string(spec.Lossy))
 	for _, node := range added {
 		for _, other := range nodes {
 			for _, link := range [][2]string{{node, other}, {other, node}} {
 				from, to := link[0], link[1]
 				if from != to && !spec.Lossy.Has(from, to) && allLossy(spec.Lossy, models(from), models(to)) {
-					links += fmt.Sprintf(",%q->%q", from, to)
+					links.WriteString(fmt.Sprintf(",%q->%q", from, to))
 				}
 			}
 		}
 	}
-	if links != "" {
-		spec.Lossy, _ = failure.ParseLinks(links) // every link is well formed
+	if links.String() != "" {
+		spec.Lossy, _ = failure.ParseLinks(links.String()) // every link is well formed
 	}
 	return spec
 }

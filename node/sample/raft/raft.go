@@ -44,9 +44,9 @@ type Server struct {
 
 // Members returns the latest configuration in the log, committed or not.
 func (s *Server) Members() []string {
-	for i := len(s.Log) - 1; i >= 0; i-- {
-		if s.Log[i].Members != nil {
-			return s.Log[i].Members
+	for _, v := range slices.Backward(s.Log) {
+		if v.Members != nil {
+			return v.Members
 		}
 	}
 	return s.First

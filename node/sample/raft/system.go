@@ -3,6 +3,7 @@ package raft
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/node"
 	"molly/node/actor"
@@ -53,11 +54,12 @@ func mask(message any) string {
 	case Appended:
 		return fmt.Sprintf("appended %v", m.OK)
 	case Append:
-		text := "append"
+		var text strings.Builder
+		text.WriteString("append")
 		for _, e := range m.Entries {
-			text += fmt.Sprintf(" %q %q", e.Data, e.Members)
+			text.WriteString(fmt.Sprintf(" %q %q", e.Data, e.Members))
 		}
-		return text
+		return text.String()
 	}
 	return fmt.Sprintf("%T", message)
 }

@@ -73,7 +73,7 @@ func (w *world) goals(r *rand.Rand, most int) []provenance.Goal {
 	for rel := range w.program.Relations {
 		for time := 1; time <= w.spec.EOT; time++ {
 			for _, f := range w.space.At(datalog.RelID(rel), time) {
-				all = append(all, provenance.Goal{Fact: datalog.Fact{Relation: datalog.RelID(rel), Time: time, Args: w.space.Args(f)}})
+				all = append(all, provenance.Goal{Relation: datalog.RelID(rel), Time: time, Args: w.space.Args(f)})
 			}
 		}
 	}
@@ -143,7 +143,7 @@ func dangling(text string) (list []string) {
 	}
 	referred := map[string]bool{}
 	for _, m := range regexp.MustCompile(`see (#\d+(?:, #\d+)*)`).FindAllStringSubmatch(text, -1) {
-		for _, n := range strings.Split(m[1], ", ") {
+		for n := range strings.SplitSeq(m[1], ", ") {
 			referred[n] = true
 			if given[n] != 1 {
 				list = append(list, fmt.Sprintf("%s is given %d times", n, given[n]))

@@ -162,7 +162,7 @@ var (
 func textFaults(text string) (list []failure.Fault) {
 	for _, re := range []*regexp.Regexp{omissionText, omittedText} {
 		for _, m := range re.FindAllStringSubmatch(text, -1) {
-			for _, part := range strings.Split(m[3], ", ") {
+			for part := range strings.SplitSeq(m[3], ", ") {
 				first, last, _ := strings.Cut(part, "…")
 				from, _ := strconv.Atoi(first)
 				to, err := strconv.Atoi(last)

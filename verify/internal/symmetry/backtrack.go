@@ -1,5 +1,7 @@
 package symmetry
 
+import "slices"
+
 import "molly/internal/base/unionfind"
 
 // stabilizers extends the generators to a strong generating set (Schreier-Sims). For each node,
@@ -17,7 +19,7 @@ func (s *search) stabilizers(g *Group, colours colouring) {
 	for i := range s.nodes {
 		chain = append(chain, s.refine(chain[i].mark(i, i)))
 	}
-	for i := len(s.nodes) - 1; i >= 0; i-- {
+	for i := range slices.Backward(s.nodes) {
 		orbit := unionfind.Sets[int]{}
 		for _, image := range g.generators {
 			if fixes(image, i) {

@@ -2,6 +2,7 @@ package symmetry
 
 import (
 	"molly/dedalus/datalog"
+	"slices"
 )
 
 // ordered reports for each node whether its name can reach <, <=, >, >=, min or max. All other
@@ -109,10 +110,8 @@ func (f *flow) compares() bool {
 				return true
 			}
 		}
-		for _, l := range r.Body {
-			if byOrder(l) {
-				return true
-			}
+		if slices.ContainsFunc(r.Body, byOrder) {
+			return true
 		}
 	}
 	return false

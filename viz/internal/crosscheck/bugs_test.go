@@ -20,7 +20,7 @@ import (
 
 const millimetre = 72 / 25.4
 
-var column = figure.Options{Style: scene.Style{Width: 84 * millimetre}}
+var column = figure.Options{Width: 84 * millimetre}
 
 func must[T any](v T, err error) T {
 	if err != nil {

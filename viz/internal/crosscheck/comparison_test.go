@@ -11,7 +11,6 @@ import (
 	"molly/internal/dev/tier"
 	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
-	"molly/viz/scene"
 )
 
 // panel is a story with the steps that its half of a comparison draws.
@@ -29,7 +28,7 @@ func beside(t *testing.T, bug, fixed *molly.Execution, edit story.Edit) [2]panel
 	s.Apply(edit)
 	s.Align()
 	drawn := map[*story.Story][]*story.Step{}
-	page := figure.Options{Style: scene.Style{Width: 178 * millimetre}}
+	page := figure.Options{Width: 178 * millimetre}
 	figure.BesideFix(s, page, func(s *story.Story, o figure.Options) figure.Figure {
 		f := figure.Chart(s, o)
 		drawn[s] = f.Steps

@@ -34,7 +34,7 @@ func TestGoodOutcomes(t *testing.T) {
 	}
 	for _, c := range volume.Sample(5, cases) {
 		var inputs []string
-		for _, input := range strings.Fields(c.inputs) {
+		for input := range strings.FieldsSeq(c.inputs) {
 			inputs = append(inputs, "input="+input)
 		}
 		q, scenario, err := must(must(molly.Load(t.Context(), c.spec)).Question(molly.Options{})).Replay(inputs...)
@@ -59,7 +59,7 @@ func TestGoodOutcomes(t *testing.T) {
 			if f.H > tallest*millimetre+1 || strings.Contains(visibleText(f), "folded") {
 				t.Errorf("%s is taller than %.0f mm, or folded", c.spec, tallest)
 			}
-			for _, phase := range strings.Fields(c.phases) {
+			for phase := range strings.FieldsSeq(c.phases) {
 				sends := func(s *story.Step) bool {
 					return s.Kind == story.Message && q.Datalog().SourceName(s.Tuple.Relation) == phase
 				}

@@ -55,7 +55,7 @@ func drawOutline(summary *outline.Outline, o Options) Figure {
 func (c *canvas) turn(words outline.Words) (rows []chart.Row) {
 	end := c.words.Violated.Time
 	for _, beat := range words.Turn() {
-		r := chart.Row{Chip: chart.Chip{Time: end}, Label: beat.Label}
+		r := chart.Row{Time: end, Label: beat.Label}
 		if beat.Wait != nil {
 			r = c.rowOf(beat.Wait, words)
 		}
@@ -110,7 +110,7 @@ func withNote(rows []chart.Row, note chart.Chip) []chart.Row {
 
 func (c *canvas) rowOf(m *outline.Milestone, words outline.Words) chart.Row {
 	r := chart.Row{
-		Chip:  chart.Chip{Time: m.Time, Class: string(m.Kind), Marked: words.IsMarked(m), Tuples: c.tuplesOf(m.Steps)},
+		Time: m.Time, Class: string(m.Kind), Marked: words.IsMarked(m), Tuples: c.tuplesOf(m.Steps),
 		Label: words.Messages(m, true), Context: words.Context(m),
 	}
 	r.Faded = c.onlyInAttack(m.Steps)

@@ -49,14 +49,15 @@ func (g *Graph) replicas() []int {
 		if n.Note != "" { // a note is about one node
 			return fmt.Sprint(i)
 		}
-		key := fmt.Sprintln(n.Relation, layers[i], n.Until, n.Root, n.Strong, n.Lost)
+		var key strings.Builder
+		key.WriteString(fmt.Sprintln(n.Relation, layers[i], n.Until, n.Root, n.Strong, n.Lost))
 		for _, a := range n.Args {
 			if !a.IsNode {
-				key += a.Text
+				key.WriteString(a.Text)
 			}
-			key += "\n"
+			key.WriteString("\n")
 		}
-		return key
+		return key.String()
 	})
 	premises := g.premises()
 	for {

@@ -19,7 +19,7 @@ func format(relation string, args []string) string {
 func graphOf(paths ...string) (g Graph) {
 	for _, path := range paths {
 		head := -1
-		for _, tuple := range strings.Split(path, "<") {
+		for tuple := range strings.SplitSeq(path, "<") {
 			words := strings.Fields(tuple)
 			args := words[1 : len(words)-1]
 			time, _ := strconv.Atoi(words[len(words)-1])
@@ -111,7 +111,7 @@ func TestLongNamesFitUnbroken(t *testing.T) {
 		paths = append(paths, "done e 2 < "+name+" "+node+" 1")
 	}
 	g := graphOf(paths...)
-	picture, _ := lineage.DrawTuples(g.AddTo(viz.Graph{}), lineage.Options{Style: scene.Style{Width: width}})
+	picture, _ := lineage.DrawTuples(g.AddTo(viz.Graph{}), lineage.Options{Width: width})
 	whole := 0
 	for _, it := range picture.Items {
 		for _, shape := range it.Shapes {

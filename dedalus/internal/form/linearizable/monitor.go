@@ -83,11 +83,12 @@ func (m *monitor) add(text string, values unit.Values) {
 func (m *monitor) declareErrors() {
 	// tuple formats a call or return. The client and the ID are in columns 2 and 3 of a helper.
 	tuple := func(relation string, from int) string {
-		text := relation + "(%[2]v, %[3]v"
+		var text strings.Builder
+		text.WriteString(relation + "(%[2]v, %[3]v")
 		for i := range m.u.ByName[relation].Columns - operationColumn {
-			text += fmt.Sprintf(", %%[%d]v", from+i)
+			text.WriteString(fmt.Sprintf(", %%[%d]v", from+i))
 		}
-		return text + ")"
+		return text.String() + ")"
 	}
 	abort := func(name, format, fix string) {
 		m.declare(name, datalog.Relation{Abort: &datalog.Abort{Code: code, Format: format, Fix: fix, Limit: name == "overfull"}})

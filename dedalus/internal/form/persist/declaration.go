@@ -18,7 +18,7 @@ func Read(u *unit.Unit, n *syntax.Declaration) {
 		return slices.ContainsFunc(n.Words, func(w *syntax.Name) bool { return w.Name.Value == word })
 	}
 	for _, r := range n.Relations {
-		d := &ast.Declaration{Named: ast.Named{Span: ast.SpanOf(r.Name), Name: r.Name.Value}, Ghost: has("ghost")}
+		d := &ast.Declaration{Span: ast.SpanOf(r.Name), Name: r.Name.Value, Ghost: has("ghost")}
 		for _, c := range r.Columns {
 			if c.Name.Value != "_" && slices.Contains(d.Columns, c.Name.Value) {
 				u.Fail(ast.SpanOf(c.Name), d.Word(), "duplicate column name "+c.Name.Value, "")

@@ -101,7 +101,7 @@ func (p placement) atom(a *ast.Atom) {
 	}
 	a.Args, a.Labels = nil, nil
 	for _, col := range placed {
-		omitted := &ast.Expr{Span: ast.Span{Pos: a.Pos}, Kind: datalog.Wildcard}
+		omitted := &ast.Expr{Pos: a.Pos, Kind: datalog.Wildcard}
 		a.Args, a.Labels = append(a.Args, cmp.Or(col.Expr, omitted)), append(a.Labels, col.Label)
 	}
 }

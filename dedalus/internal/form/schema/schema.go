@@ -20,7 +20,7 @@ func Read(u *unit.Unit, list []*syntax.Pattern) {
 		u.Schemas = ast.Schemas{}
 	}
 	for _, n := range list {
-		s := &ast.Schema{Named: ast.Named{Span: ast.SpanOf(n.Name), Name: n.Name.Value}}
+		s := &ast.Schema{Span: ast.SpanOf(n.Name), Name: n.Name.Value}
 		for _, c := range n.Columns {
 			if c.Name.Value == "_" {
 				u.Fail(ast.SpanOf(c.Name), report.CodeColumn, "the wildcard cannot name a column", "give every column a name")

@@ -17,7 +17,7 @@ const transientCode = "transient"
 // Read reads a declaration.
 func Read(u *unit.Unit, list []*syntax.Transient) {
 	for _, n := range list {
-		t := ast.Transient{Named: ast.Named{Span: ast.SpanOf(n.Name), Name: n.Name.Value}}
+		t := ast.Transient{Span: ast.SpanOf(n.Name), Name: n.Name.Value}
 		if n.Within != nil {
 			u.Build.Broken = false
 			t.Within = u.Build.Term(&syntax.Expr{Token: *n.Within})

@@ -7,6 +7,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -191,9 +192,7 @@ func disableFunctions(text string, names []string) string {
 // write creates the argument of go build -overlay, and the files that it names beside it.
 func (o overlay) write(file string) error {
 	replace := map[string]string{}
-	for name, target := range o.links {
-		replace[name] = target
-	}
+	maps.Copy(replace, o.links)
 	count := 0
 	for name, text := range o.texts {
 		replace[name] = ""

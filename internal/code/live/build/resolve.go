@@ -57,7 +57,7 @@ func (b *builder) isListed(p *goPackage) bool {
 func (b *builder) searchBeside(file string) (owner *builder, main *goPackage, err error) {
 	own, _ := b.run("env", "GOMOD")
 	for _, dir := range []string{strings.TrimSuffix(file, ".wasm"), filepath.Dir(file)} {
-		owner = &builder{Options: Options{Home: b.Home, Dir: dir, Warn: b.Warn}, ctx: b.ctx, command: b.command}
+		owner = &builder{Home: b.Home, Dir: dir, Warn: b.Warn, ctx: b.ctx, command: b.command}
 		if module, err := owner.run("env", "GOMOD"); err != nil || bytes.Equal(module, own) {
 			continue
 		}

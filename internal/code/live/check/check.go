@@ -160,9 +160,9 @@ func witnesses(ops []history.Operation, key string) []history.Operation {
 		pair := Decode[[2]json.RawMessage](op.Input)
 		return history.Value(pair[0]), history.Value(pair[1])
 	}
-	for i := len(ops) - 1; i >= 0; i-- {
+	for i, op := range slices.Backward(ops) {
 		rest := slices.Concat(ops[:i], ops[i+1:])
-		if _, written := values(ops[i]); written != "" && slices.ContainsFunc(rest, func(op history.Operation) bool {
+		if _, written := values(op); written != "" && slices.ContainsFunc(rest, func(op history.Operation) bool {
 			observed, _ := values(op)
 			return observed == written && op.Outcome != history.Fail
 		}) {

@@ -230,14 +230,14 @@ func (e Env) validate() error {
 // Commands returns the templates of all commands, each preceded by its variables.
 func (f *File) Commands() (list []string) {
 	add := func(command string, envs ...Env) {
-		prefix := ""
+		var prefix strings.Builder
 		for _, env := range envs {
 			for _, name := range slices.Sorted(maps.Keys(env)) {
-				prefix += name + "=" + env[name] + " "
+				prefix.WriteString(name + "=" + env[name] + " ")
 			}
 		}
 		if command != "" {
-			list = append(list, prefix+command)
+			list = append(list, prefix.String()+command)
 		}
 	}
 	for _, s := range f.Servers {

@@ -95,8 +95,8 @@ func electionFailure(t *testing.T, seed uint64) (*Engine, *live.Trace) {
 	c := live.Defaults()
 	c.Command, c.Workload, c.NoCAS = []string{"elections.wasm"}, "lin-kv", true
 	c.Nodes, c.Clients, c.Seed, c.Settle = 3, 3, seed, time.Second
-	plan := live.Plan{TimeLimit: 20 * time.Second, Rate: 5, Faults: []string{live.Kill}, Interval: 2 * time.Second}
-	plan.NoCAS = true
+	plan := live.Plan{TimeLimit: 20 * time.Second, Rate: 5, Faults: []string{live.Kill}, Interval: 2 * time.Second,
+		NoCAS: true}
 	e := &Engine{Open: openElections, Replays: 1}
 	return e, firstFailure(t, e, c, Options{Plan: plan, Runs: 100})
 }

@@ -16,7 +16,7 @@ func TestPollingTheClock(t *testing.T) {
 		"mostly idle":      {limit: 3 * ms, spin: 2 * ms, sleep: 3 * ms},
 		"earlier revision": {spin: 4 * ms},
 	} {
-		in := &instance{Process: Process{Linux: struct{ Linux }{}, MaxSpin: c.limit}, fuel: noFuel{}}
+		in := &instance{Linux: struct{ Linux }{}, MaxSpin: c.limit, fuel: noFuel{}}
 		in.yield = func(struct{}) bool {
 			in.now = in.wake
 			return true

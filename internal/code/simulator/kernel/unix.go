@@ -31,7 +31,7 @@ func (k *Kernel) socketpair(a args) result {
 	if a.int(0) != familyUnix || a.int(1)&typeMask != typeStream {
 		return k.unsupported("a socket pair other than a Unix stream", errno.EOPNOTSUPP)
 	}
-	s := &unixSocket{socketSettings: socketSettings{family: familyUnix, kind: typeStream}, kernel: k}
+	s := &unixSocket{family: familyUnix, kind: typeStream, kernel: k}
 	flags := oReadWrite | a[1]&oNonblock
 	return k.installPair(a[3], s, flags, s.pair(k), flags)
 }

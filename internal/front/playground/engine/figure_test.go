@@ -28,7 +28,7 @@ bcast(N, P) :- log(N, P);`,
 // The lineage of a pass is that of molly draw --lineage post, and the run and its explanations have its rounds.
 func TestLineageOfPass(t *testing.T) {
 	var e Engine
-	free := Execution{Project: Project{Main: "relay.ded", Files: readme}}
+	free := Execution{Main: "relay.ded", Files: readme}
 	x := call[Executed](t, &e, "run", free)
 	for _, want := range []string{"Goal: post(hello) at b in round 10", "Proved: the protocol recovers within 1 round", "The 2 routes suffice"} {
 		if !strings.Contains(strings.ReplaceAll(x.Lineage, "\u00a0", " "), want) {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"molly/explore/fuzz"
-	"molly/internal/front/command"
 	"molly/internal/front/target"
 	"molly/node"
 	"molly/node/trace"
@@ -23,7 +22,7 @@ const maxRuns = 100_000
 // find returns, for each seed, the first failing run with enough deliveries. Raft's workload has
 // only client requests, as in the paper (App. D).
 func (o Options) find(ctx context.Context, b bug) (*long, error) {
-	options := target.Options{Bugs: []string{b.name}, Common: command.Common{FIFO: b.fifo}}
+	options := target.Options{Bugs: []string{b.name}, FIFO: b.fifo}
 	if b.nodes != "" {
 		options.Nodes = []string{b.nodes}
 	}

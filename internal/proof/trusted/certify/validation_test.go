@@ -24,7 +24,7 @@ func parsed(t *testing.T, src string) *dedalus.Program {
 // A certificate does not HTML-escape names.
 func TestNamesStandAsTheyAre(t *testing.T) {
 	c := &Certificate{
-		Question:  Question{Nodes: []string{"<a>", "b&c"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes},
+		Nodes: []string{"<a>", "b&c"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes,
 		Invariant: PrePost, Verdict: Counterexample, Violated: []string{`post("<a>")@1`},
 	}
 	if text := string(c.Bytes()); !strings.Contains(text, `"<a>"`) || !strings.Contains(text, `"b&c"`) || strings.Contains(text, `\u`) {
@@ -140,7 +140,7 @@ func TestSteps(t *testing.T) {
 // The error for a malformed proof line includes its line number.
 func TestLinesOfProofs(t *testing.T) {
 	c := &Certificate{
-		Question:  Question{Nodes: []string{"a"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes},
+		Nodes: []string{"a"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes,
 		Invariant: PrePost, Verdict: Certified, CNF: "p cnf 1 1\n1 0\n",
 	}
 	for proof, want := range map[string]string{"1 0\n-1 0\nx 0\n0\n": "line 3 of the proof", "x\n": "line 1 of the proof", "1 0\n0\n": ""} {

@@ -68,14 +68,13 @@ func (c *checker) premises(n node, input int) (r *rules, facts, frozen []datalog
 }
 
 func (c *checker) outcome(index int, result round, frozen []datalog.Fact) outcome {
-	o := outcome{localResult: localResult{
+	o := outcome{
 		state:    halted,
 		view:     c.database(only(result.now, c.Visible...)),
 		record:   c.database(only(result.now, c.Recorded...)),
 		waits:    c.database(only(result.now, c.Transients...)),
 		violates: result.violates,
-		unmet:    result.unmet,
-	}}
+		unmet:    result.unmet}
 	for i, budget := range c.Budgets {
 		for range only(result.now, budget.Relation) {
 			o.faults = append(o.faults, i)

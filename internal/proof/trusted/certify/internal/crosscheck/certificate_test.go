@@ -265,7 +265,7 @@ func plainlyRefutes(cnf, proof string) bool {
 				continue
 			}
 			var c []int
-			for _, w := range strings.Fields(line) {
+			for w := range strings.FieldsSeq(line) {
 				var l int
 				if _, err := fmt.Sscan(w, &l); err != nil {
 					return nil

@@ -103,7 +103,7 @@ func TestClausesAreSets(t *testing.T) {
 				continue
 			}
 			seen := map[string]bool{}
-			for _, w := range strings.Fields(line) {
+			for w := range strings.FieldsSeq(line) {
 				w = strings.TrimPrefix(w, "-")
 				if seen[w] {
 					t.Fatalf("%s: %s", s.name, line)

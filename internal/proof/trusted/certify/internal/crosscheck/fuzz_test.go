@@ -121,10 +121,8 @@ func FuzzFields(f *testing.F) {
 		list := fuzzSamples()
 		s := list[int(which)%len(list)]
 		c := &certify.Certificate{
-			Question: certify.Question{
-				Program: certify.Identity(s.program), Nodes: split(nodes, "\n"), Outcomes: outcomes,
-				Spec: failure.Spec{EOT: int(eot), EFF: int(eff), Crashes: int(crashes)},
-			},
+			Program: certify.Identity(s.program), Nodes: split(nodes, "\n"), Outcomes: outcomes,
+			Spec:      failure.Spec{EOT: int(eot), EFF: int(eff), Crashes: int(crashes)},
 			Invariant: invariant, Verdict: verdict, Vacuous: vacuous, Faults: split(faults, "\n"), Violated: split(violated, "\n"),
 			CNF: cnf, Proof: proof,
 		}

@@ -33,8 +33,7 @@ func TestTooLarge(t *testing.T) {
 		q := &certify.Question{Program: certify.Identity(p), Nodes: []string{"a", "b"}, Outcomes: certify.AllOutcomes}
 		q.Spec.EOT, q.Spec.EFF = 3, 3
 		_, err := certify.AskPruned(context.Background(), p.Datalog(), q, nil)
-		var large *certify.SizeError
-		if !errors.As(err, &large) {
+		if _, ok := errors.AsType[*certify.SizeError](err); !ok {
 			t.Errorf("%s: %v", name, err)
 		} else {
 			t.Log(err)
