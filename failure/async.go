@@ -52,7 +52,7 @@ func describeLose(f Fault) string {
 }
 
 func describeArrive(f Fault) string {
-	return fmt.Sprintf("%s arrives again at time %d", f.message(), f.Time)
+	return fmt.Sprintf("a copy of %s arrives at time %d", f.message(), f.Time)
 }
 
 func describeHeldUp(lost, arrives Fault) string {

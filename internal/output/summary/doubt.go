@@ -69,7 +69,7 @@ func (s *Summary) withholdProofs() {
 	s.Remove(ProvedRow, CertifiedRow, RecoveryRow, NextRow)
 	for i := range s.Properties {
 		if s.Properties[i].Label == Proved {
-			s.Properties[i].set(NoViolation, " in the spec as written")
+			s.Properties[i].set(NoViolation, " in runs of any length")
 		}
 	}
 }

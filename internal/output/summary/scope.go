@@ -186,7 +186,7 @@ func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []str
 		s.addModel(ExcludedRow, "%s", strings.Join(builtIn, ", "))
 	}
 	if modeled := slices.DeleteFunc(slices.Clone(kinds), HasToleranceRow); len(modeled) > 0 {
-		s.add(ExcludedRow, phrase{Text: strings.Join(modeled, ", "), advice: " (see molly help cookbook)", isModel: true})
+		s.addModel(ExcludedRow, "%s", strings.Join(modeled, ", "))
 	}
 }
 

@@ -54,7 +54,7 @@ func ScopeOf(r Pass) Scope {
 	s.model(r.Program, r.Nodes, &spec, r.Outcomes)
 	s.addModel(FaultsRow, "%s", roles.RangesIn(spec.DescribeOn(r.Nodes), spec))
 	if r.Choice != nil && r.Choice.Theorems != nil {
-		s.Add(ExcludedRow, "longer runs, except as proved below")
+		s.Add(ExcludedRow, "longer runs, for all that is not proved")
 	} else {
 		s.Add(ExcludedRow, longerRuns)
 	}
