@@ -39,7 +39,7 @@ func openSpecs(t *testing.T) (files fstest.MapFS, specs []string) {
 	return openspecs.Read(t, "../../..", "protocols", "internal/dev")
 }
 
-// verdictOf returns the first word that verify prints.
+// verdictOf returns the first word that verify prints, or "withheld" for a proof with a doubt.
 func verdictOf(ctx context.Context, files fs.FS, name string, how molly.ChooseOptions) (string, error) {
 	p, err := molly.LoadFS(ctx, files, name)
 	if err != nil {
@@ -53,6 +53,8 @@ func verdictOf(ctx context.Context, files fs.FS, name string, how molly.ChooseOp
 	switch {
 	case err != nil:
 		return "", err
+	case q.Choice.Whole() != nil && v.Doubts != nil: // the record still notices the loss of such a proof
+		return "withheld", nil
 	case v.Kind == verify.Certified && !v.UnderItsBounds().Grade().Passes(): // the record distinguishes a result without a proof
 		return "inconclusive", nil
 	case q.Choice.Whole() != nil:

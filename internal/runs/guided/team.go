@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"molly/internal/spec/switches"
+
 	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 )
@@ -65,9 +67,9 @@ func NewTeam(source *datalog.Program, o Options, effort meter.Work) (*Team, erro
 // Next continues the searches until there is a finding. It returns nil if the context ends first.
 func (t *Team) Next(ctx context.Context) *Finding {
 	for ctx.Err() == nil && t.hindmost().found == nil {
-		t.start()
+		t.start(switches.Of(ctx))
 		work := t.collect(t.hindmost())
-		t.start() // the charge can end the turn
+		t.start(switches.Of(ctx)) // the charge can end the turn
 		meter.Charge(ctx, work)
 	}
 	var work meter.Work
@@ -97,23 +99,23 @@ func (t *Team) winner() (best *member) {
 }
 
 // start gives a slice to each idle member that can still win.
-func (t *Team) start() {
+func (t *Team) start(off switches.Off) {
 	winner := t.winner()
 	for _, m := range t.members {
 		beaten := winner != nil && m.spent > winner.spent
 		if m.job == nil && m.found == nil && !beaten {
-			m.start(max(min(m.spent/8, t.maxSlice), shortestSlice))
+			m.start(max(min(m.spent/8, t.maxSlice), shortestSlice), off)
 		}
 	}
 }
 
-func (m *member) start(slice meter.Work) {
+func (m *member) start(slice meter.Work, off switches.Off) {
 	for _, rounds := range m.waits {
 		m.search.WaitLonger(rounds)
 	}
 	m.waits = nil
 	m.work = 0
-	m.job = meter.NewJob(context.Background(), meter.AnyLead, func(ctx context.Context) {
+	m.job = meter.NewJob(switches.With(context.Background(), off), meter.AnyLead, func(ctx context.Context) {
 		ctx, cancel := meter.WithLimit(meter.Counting(ctx, &m.work), slice)
 		defer cancel()
 		m.result = m.search.Next(ctx)
