@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/dedalus"
 	"molly/dedalus/datalog"
 	"molly/eval"
@@ -60,6 +62,7 @@ func limited(prover verify.Prover) verify.Prover {
 
 // Each rival that can win a race, and the race itself, give the result of the symbolic search.
 func TestRivalsAgree(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	n, wins, reduced := *verify.Programs/volume.Tiered(20, 4, 4), map[string]int{}, 0
 	for i := range n {
 		seed := *verify.Seed + uint64(i)
@@ -312,6 +315,7 @@ func TestRaceReportsPanics(t *testing.T) {
 
 // The winner and every charge are the same on any number of cores, also if a limit ends the race.
 func TestRaceIsDeterministic(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	const history = `
 		bits(N, 0) :- boot(N);

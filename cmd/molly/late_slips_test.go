@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/internal/dev/volume"
 )
 
@@ -67,6 +69,7 @@ func pathsToAPass(file string, eot int) [][]string {
 
 // Laws 8 and 27: no command passes a spec with a slip, however late that shows, and each passes its twin.
 func TestLawEveryCommandHasTheSameDoubts(t *testing.T) {
+	tier.Slow(t, "runs every command")
 	random := rand.New(rand.NewPCG(8, 27))
 	for i := range volume.Tiered(1, len(lateSlips), 4*len(lateSlips)) {
 		slip, wait := lateSlips[i%len(lateSlips)], 12+random.IntN(20)

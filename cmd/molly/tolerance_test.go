@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/internal/dev/bundled"
 )
 
@@ -19,6 +21,7 @@ var toleranceTable = regexp.MustCompile(`(?s)<!-- tolerance -->\n(.*?)<!-- end -
 // The tolerance table in docs/protocols.md is what molly tolerance prints. It has a line for each
 // protocol, of which only a few cheap ones are checked without -tolerance.
 func TestToleranceTable(t *testing.T) {
+	tier.Slow(t, "decides whole tables")
 	const file = "docs/protocols.md"
 	page := readPage(t, file)
 	shown := tableLines(toleranceTable.FindStringSubmatch(page)[1])

@@ -139,6 +139,7 @@ func TestLawLimitsOnlyWeaken(t *testing.T) {
 // No bounded search can reach this violation, because its sum has too many values. A concrete run sees it, but
 // the log then outgrows the limit.
 func TestConcreteRunsKeepTheirViolation(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	for finder, expiry := range map[string]int{"a random run": 30, "the audit": 100} {
 		p := problemOf(t, fmt.Sprintf(`// molly: nodes=a,b
 			persistent log, seq(N, K) key(N) default 0;

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
@@ -51,6 +53,7 @@ func TestInputsAreListedOnce(t *testing.T) {
 }
 
 func TestPromptBoundsFollowAProofSoon(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	source, problems := dedalus.Loader{}.Load("testdata/poll.ded")
 	if source == nil {
 		t.Fatal(problems)

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/internal/decide"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
@@ -12,6 +14,7 @@ import (
 )
 
 func TestCounterexampleOfALivelockShowsItsLoop(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	loops := []struct{ period, growth int }{{3, 0}, {5, 1}, {40, 0}, {40, 1}}
 	for _, c := range loops[:volume.Tiered(2, len(loops), len(loops))] {
 		p := problemOf(t, fmt.Sprintf(`// molly: nodes=c,s

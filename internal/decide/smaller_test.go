@@ -43,6 +43,7 @@ func smallerOf(t *testing.T, text string, work meter.Work) *decide.Answer {
 }
 
 func TestASmallerWindowIsProvedWithoutACap(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	got := smallerOf(t, window, meter.Second).Smaller(decide.Safety)
 	if got == nil || len(got.Constants) != 1 || len(got.Proof.Options.Caps) > 0 {
 		t.Fatalf("got the theorem %+v; want a smaller window, and no cap", got)

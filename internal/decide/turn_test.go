@@ -44,6 +44,7 @@ var lateFailures = []struct {
 }
 
 func TestLawCounterexampleEndsAtItsTurn(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	r := rand.New(rand.NewPCG(1, 1))
 	for _, c := range lateFailures {
 		for range volume.Tiered(1, 3, 50) {

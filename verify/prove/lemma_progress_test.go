@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/proof/portfolio"
@@ -135,6 +137,7 @@ var twins = []twin{
 }
 
 func TestLemmasProveOnlyTheTwinThatRecovers(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	for _, c := range twins {
 		t.Run(c.name, func(t *testing.T) {
 			p := parse(t, c.source)

@@ -303,6 +303,7 @@ func checkCapsUntilEFF(t *testing.T, generate generator, first, count, slack int
 }
 
 func TestLawCapsUntilEFF(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	count := cmp.Or(*programs, volume.Tiered(16, 100, 2000))
 	counts := checkCapsUntilEFF(t, countingProblem, *firstSeed, count, 0, func(problem string) { t.Error(problem) })
 	t.Log(count, "programs:", counts)

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/meter"
@@ -131,6 +133,7 @@ func kindsOf(r *Result) (kinds []string) {
 }
 
 func TestLawValidationKeepsTrueProofs(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	by := func(only portfolio.Selection, generate generator) generator {
 		return func(t testing.TB, seed int) (string, *dedalus.Program, Options) {
 			source, p, o := generate(t, seed)

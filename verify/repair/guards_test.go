@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/verify/repair"
 )
 
@@ -20,6 +22,7 @@ const twoTerms = `// molly: eot=5 eff=0 nodes=a,b
 
 // Each edit is certified, so only its guard keeps it from being suggested.
 func TestRejectedEdits(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	for name, c := range map[string]struct {
 		text, title string
 		guard       repair.Guard

@@ -234,6 +234,7 @@ func TestUnsyncedWrite(t *testing.T) {
 }
 
 func TestResultIsIndependentOfCores(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	var results []string
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	for _, cores := range []int{1, 8} {

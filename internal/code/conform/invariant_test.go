@@ -64,6 +64,7 @@ func randomInvariant(r *rand.Rand) (rules, kind string) {
 // Code that runs a spec, with restarts and several steps in one event, never violates an invariant
 // that is proved for the spec. It does violate most of the others.
 func TestConformingCodeKeepsProvedInvariants(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	n := cmp.Or(*programs, volume.Tiered(14, 40, 2000))
 	model := failure.Spec{Async: true, Crashes: 2, Restarts: 2, Pauses: 2}
 	tally := map[string]int{}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/internal/dev/tier"
 )
 
 func TestAssumptionsWithoutRow(t *testing.T) {
@@ -69,6 +71,7 @@ func TestAssumptionsWithoutRow(t *testing.T) {
 
 // The table names an assumption unless its combination covers it.
 func TestNoteOnAssumptionsWithoutRow(t *testing.T) {
+	tier.Slow(t, "decides whole tables")
 	const spec = `// molly: eot=3 eff=2 nodes=a,b,c loss=no
 		persistent m;
 		m(M)@async :- boot("a"), member("a", M);

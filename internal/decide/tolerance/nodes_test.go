@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly/internal/dev/volume"
 )
 
 func TestLargestRoleGrows(t *testing.T) {
+	tier.Slow(t, "decides whole tables")
 	const rules = `
 		ask(S, C)@async :- boot(C), client(C), server(S);
 		never(S) :- ask(S, _), count<C : ask(S, C)> > 2;

@@ -225,6 +225,7 @@ func TestOnlyAProofMakesABreakPermanent(t *testing.T) {
 }
 
 func TestHints(t *testing.T) {
+	tier.Slow(t, "decides whole tables")
 	const directive = "// molly: eot=4 eff=3 nodes=a,b\n"
 	const heard = `persistent heard;
 		heard("b", N)@async :- now(N, _);
@@ -250,6 +251,7 @@ func TestHints(t *testing.T) {
 
 // A node that restarts without its configuration is as harmless as a crashed one.
 func TestNoteOnLostFacts(t *testing.T) {
+	tier.Slow(t, "decides whole tables")
 	const spec = "// molly: eot=4 eff=3 nodes=a,b\n" + retry
 	const note = "A restart loses the initial facts of value"
 	for source, want := range map[string]bool{spec: true, "stable value;\n" + spec: false} {
@@ -363,6 +365,7 @@ func TestRowWithoutAProofIsLengthened(t *testing.T) {
 }
 
 func TestWorkLimitLeavesACertifiedRow(t *testing.T) {
+	tier.Slow(t, "decides whole tables")
 	p, o := load(t, "agreement/raft")
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
 	c := check{Problem: row.Problem(o), source: p, how: decide.Options{Effort: 1, Least: &row.Spec}}
@@ -392,6 +395,7 @@ func TestBreakSurvivesItsMinimization(t *testing.T) {
 }
 
 func TestUnmet(t *testing.T) {
+	tier.Slow(t, "decides whole tables")
 	const directive = "// molly: eot=4 eff=2 nodes=a,b\n"
 	results := map[string]*Result{} // by spec
 	for _, test := range []struct{ spec, row, want string }{
@@ -526,6 +530,7 @@ func BenchmarkTables(b *testing.B) {
 }
 
 func TestRowTextAdmitsItsWitness(t *testing.T) {
+	tier.Slow(t, "decides whole tables")
 	const swapped = `// molly: eot=8 eff=8 async=reliable fifo=yes nodes=a,b
 		persistent got;
 		change("a", 1)@1; change("a", 2)@6;

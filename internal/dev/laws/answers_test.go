@@ -24,6 +24,7 @@ func TestToleranceForRequests(t *testing.T) {
 }
 
 func TestOneAnswerCanFail(t *testing.T) {
+	tier.Slow(t, "its law is slow too")
 	law := oneAnswer(func(v *verify.Verdict) { v.Kind = verify.Certified })
 	rejectsOnRequests(t, law, "wrong entry in the list", "wrong certificate", "wrong cell", "--async removes a counterexample")
 }

@@ -20,6 +20,7 @@ func TestChosenBoundsForRequests(t *testing.T) {
 }
 
 func TestChosenBoundsCanFail(t *testing.T) {
+	tier.Slow(t, "its law is slow too")
 	hasty := chosenBounds(func(c *molly.Choice) {
 		if proof := timedProof(c); proof != nil {
 			proof.Recovery = 0

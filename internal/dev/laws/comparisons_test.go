@@ -9,6 +9,7 @@ import (
 )
 
 func TestLawComparisons(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	later := compared(func(d *story.Decision) { d.Time++ })
 	testTiered(t, Comparisons(), mutant{later, "step does not decide"})
 }

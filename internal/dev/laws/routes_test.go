@@ -17,6 +17,7 @@ func onlyFirstRoute(o *causes.Outcome) {
 }
 
 func TestLawRoutes(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	testTiered(t, Routes(), mutant{routed(onlyFirstRoute), "insufficient routes"})
 }
 

@@ -11,6 +11,7 @@ import (
 )
 
 func TestLawSupports(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	emptied := supported(func(o *causes.Outcome) { o.Supports[0] = nil })
 	testTiered(t, Supports(), mutant{emptied, "insufficient support"})
 }

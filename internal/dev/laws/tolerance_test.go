@@ -22,6 +22,7 @@ func TestLawTolerance(t *testing.T) {
 }
 
 func TestToleranceLawCanFail(t *testing.T) {
+	tier.Slow(t, "its law is slow too")
 	p := programOf(failure.Spec{EOT: 4, EFF: 3, NoLoss: true}, `start("a")@1`, detectors[3], `never(N) :- bad(N)`)
 	for kind, edit := range map[string]func(*molly.ToleranceRow){
 		"wrong failure model": func(row *molly.ToleranceRow) { row.Spec.Twice = false },

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly"
 	"molly/dedalus"
 	"molly/dedalus/syntax"
@@ -187,6 +189,7 @@ func TestLawNoPassWithADoubt(t *testing.T) {
 
 // Few slips cause only warnings that are marked as harmless, so this test finds those among many, without a search.
 func TestLawNoSlipHidesBehindAHarmlessWarning(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	all, random := subjects(t), rand.New(rand.NewPCG(*seed, 28))
 	count := 16 * *programs
 	var n tally

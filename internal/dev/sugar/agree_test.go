@@ -15,6 +15,8 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/tier"
+
 	"molly"
 	"molly/dedalus"
 	"molly/dedalus/datalog"
@@ -398,6 +400,7 @@ func TestClingoAgrees(t *testing.T) {
 }
 
 func TestMessagesNameNoHelpers(t *testing.T) {
+	tier.Slow(t, "even its sample takes seconds")
 	helper := regexp.MustCompile(`.*r\d\.[a-z].*`)
 	each(t, volume.Tiered(3, 12, 500), func(k *task) {
 		q := must(must(molly.Parse("random.ded", k.source.String())).Question(molly.Options{}))

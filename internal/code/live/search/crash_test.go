@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/dev/tier"
+
 	"molly/internal/code/live"
 	"molly/internal/code/live/check"
 	"molly/internal/code/live/workload"
@@ -56,6 +58,7 @@ func TestInputsAfterACrashAreDroppedWithoutAReplay(t *testing.T) {
 }
 
 func TestOrderIsLearnedOnlyIfItCanHelp(t *testing.T) {
+	tier.Slow(t, "takes seconds")
 	for name, test := range map[string]struct {
 		status  string
 		examine func(*Engine, context.Context, *live.Trace) (*Failure, error)

@@ -1,0 +1,11 @@
+package repair_test
+
+import (
+	"runtime/debug"
+	"testing"
+)
+
+func TestMain(m *testing.M) {
+	debug.SetGCPercent(400) // the tests allocate a lot and retain little
+	m.Run()
+}
