@@ -20,6 +20,8 @@ type Cell struct {
 	Spec    failure.Spec
 	Answer  Answer
 	Vacuous bool // the invariant holds, but its precondition holds in no admissible execution
+	// Transient means, in [Path.Cells], that a later EOT resolves the violation.
+	Transient bool
 	// OnlyUnder is the first scenario in which the precondition holds, if the invariant is
 	// certified and the failure-free run is vacuous. It is set only in directly verified cells.
 	OnlyUnder failure.Scenario

@@ -44,6 +44,7 @@ func (w *walk) atLargestEOT(start Cell) error {
 		path.Minimal = first
 		path.Lasting = &Cell{Spec: longer.Spec, Answer: Breaks, Scenario: longer.Lasting.Scenario}
 	default:
+		w.resolve()
 		path.Transient = append(path.Transient, *first)
 		path.ResolvedUnder = append(path.ResolvedUnder, longer.Spec)
 	}

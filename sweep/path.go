@@ -84,10 +84,12 @@ func (p *Path) Witness() *Cell {
 	return p.Minimal
 }
 
-// Path follows the path for one number of crashes. It calls visit, if not nil, for each cell.
+// Path follows the path for one number of crashes. It calls visit, if not nil, for each cell in order. A cell
+// with a violation waits until the path knows whether it is transient.
 func (s *Sweep) Path(ctx context.Context, crashes int, visit func(Cell)) *Path {
 	p := &walk{sweep: s, ctx: ctx, path: &Path{Crashes: crashes}, visit: visit}
 	p.path.Ending, p.path.Err = p.follow()
+	p.report()
 	if errors.Is(p.path.Err, errNever) {
 		p.path.Ending, p.path.Err = Broken, nil
 	}
@@ -103,6 +105,8 @@ type walk struct {
 	ctx   context.Context
 	path  *Path
 	visit func(Cell)
+	// reported is the number of cells that visit has got.
+	reported int
 	// underFaults means that every failure-free run is vacuous. A vacuous cell then counts as good
 	// if a larger EFF at the same EOT is not vacuous.
 	underFaults bool
@@ -121,9 +125,6 @@ func (w *walk) look(eot, eff, crashes int) (Cell, error) {
 		return c, nil // the path has returned to its first cell
 	}
 	w.path.Cells = append(w.path.Cells, c)
-	if w.visit != nil {
-		w.visit(c)
-	}
 	if c.Answer != Breaks {
 		return c, nil
 	}
@@ -132,6 +133,23 @@ func (w *walk) look(eot, eff, crashes int) (Cell, error) {
 		w.path.Minimal, err = &c, errNever
 	}
 	return c, err
+}
+
+// report passes the new cells to visit.
+func (w *walk) report() {
+	if w.visit != nil {
+		for _, c := range w.path.Cells[w.reported:] {
+			w.visit(c)
+		}
+	}
+	w.reported = len(w.path.Cells)
+}
+
+// resolve marks the violations of the new cells as transient.
+func (w *walk) resolve() {
+	for i := w.reported; i < len(w.path.Cells); i++ {
+		w.path.Cells[i].Transient = w.path.Cells[i].Answer == Breaks
+	}
 }
 
 // good reports whether a cell is certified and not vacuous; see underFaults.
@@ -161,6 +179,7 @@ func (w *walk) passed(c Cell) {
 func (w *walk) follow() (Ending, error) {
 	c, err := w.firstGood(1, 1, 0)
 	if c == nil && err == nil {
+		w.report()
 		w.underFaults = true
 		c, err = w.firstGood(1, 1, w.path.Crashes)
 	}
@@ -169,6 +188,7 @@ func (w *walk) follow() (Ending, error) {
 	}
 	eot := c.Spec.EOT
 	for eff := 1; eff == 1 || max(eot, eff+1) <= w.sweep.options.MaxEOT; eff++ {
+		w.report()
 		if eff > 1 {
 			eot = max(eot, eff+1) // the paper's EFF < EOT
 		}
@@ -226,6 +246,9 @@ func (w *walk) firstGood(eot, eff, crashes int) (*Cell, error) {
 		good := false
 		if err == nil {
 			good, err = w.good(c)
+		}
+		if good {
+			w.resolve()
 		}
 		if err != nil || good || c.Answer == Overflow {
 			return &c, err

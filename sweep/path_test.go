@@ -166,6 +166,13 @@ func checkPath(t *testing.T, p *datalog.Program, o sweep.Options, crashes int) s
 			t.Errorf("%v is %s, in the table %s", c.Spec, c.Answer, table[c.Spec].Answer)
 		}
 	}
+	for _, c := range path.Cells {
+		lasts := want.minimal != nil && c.Spec.EFF == want.minimal.EFF && c.Spec.Crashes == crashes && c.Spec.EOT >= want.minimal.EOT
+		resolved := slices.Contains(want.transient, c.Spec)
+		if (resolved && !c.Transient) || (c.Transient && (lasts || c.Answer != sweep.Breaks)) {
+			t.Errorf("%v is %s, and transient: %v", c.Spec, c.Answer, c.Transient)
+		}
+	}
 	for _, c := range path.Transient {
 		transient = append(transient, c.Spec)
 	}

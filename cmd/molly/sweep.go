@@ -16,6 +16,7 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
+	"molly/internal/front/terminal"
 	"molly/internal/output/text"
 	"molly/internal/output/wire"
 	"molly/sweep"
@@ -177,9 +178,14 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		}
 	}
 	emit(func(w io.Writer) error { return text.SweepTitle(w, subject, plan.Options) })
+	var line *terminal.Progress
 	result, err := e.SweepAll(c.Context(), plan, func(done sweep.Event) {
+		line.End()
 		emit(func(w io.Writer) error { return text.Swept(w, e.style, subject, plan.Options, done) })
+		line = terminal.NewProgress(e.Stderr, 0)
+		line.Say("checking the next bounds")
 	})
+	line.End()
 	if err != nil {
 		return err
 	}

@@ -3,12 +3,15 @@ package verification
 import (
 	"cmp"
 	"context"
+	"slices"
 
+	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/decide/doubt"
 	"molly/internal/decide/tolerance"
 	"molly/internal/output/text"
+	"molly/internal/spec/counter"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -97,5 +100,16 @@ func (r Result) oneMoreNode(ctx context.Context, work meter.Work, progress func(
 	if err == nil && (answer.Verdict == nil || answer.Verdict.Kind != verify.Counterexample) {
 		return nil
 	}
-	return &text.Further{Answer: answer, Err: err, Grown: row}
+	return &text.Further{Answer: answer, Err: err, Grown: row, Quorums: keptQuorums(asked.Program, grown.Program)}
+}
+
+// keptQuorums returns the quorums that have the same value with more nodes.
+func keptQuorums(original, grown *datalog.Program) (kept []string) {
+	before := counter.Quorums(original)
+	for _, quorum := range counter.Quorums(grown) {
+		if slices.Contains(before, quorum) && !slices.Contains(kept, quorum) {
+			kept = append(kept, quorum)
+		}
+	}
+	return kept
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/decide/tolerance"
 	"molly/internal/output/summary"
@@ -19,6 +20,8 @@ type Further struct {
 	Err            error // an error in the program, or in Molly, under other bounds
 	// Grown is set if the search had more nodes instead of larger bounds.
 	Grown *tolerance.Row
+	// Quorums has the constants, as NAME=VALUE, that are compared with a count of nodes and have not grown with them.
+	Quorums []string
 	// Stored means that a certificate has replaced the search.
 	Stored bool
 	// Doubt is set if it withholds a proof for longer runs.
@@ -120,9 +123,7 @@ func (f *Further) notesOfAnswer(style Style, s Subject) []summary.Statement {
 	case note.Command != "":
 		note.Text = fmt.Sprintf("%s exists %s:", style.Paint(Bad, "a counterexample"), beyond)
 		if f.Grown != nil {
-			notes = append(notes,
-				summary.Statement{Text: "This matters only if that role can have more nodes; a single coordinator or store cannot."},
-				summary.Statement{Text: "The new node has only the facts that are stated for its role or for *."})
+			notes = append(notes, f.caveats()...)
 		}
 	case f.Doubt != nil:
 		note.Text = "longer runs are not proved, because " + f.Doubt.Reason()
@@ -130,6 +131,18 @@ func (f *Further) notesOfAnswer(style Style, s Subject) []summary.Statement {
 		note.Text = "a short search could not decide longer runs; without eot and eff, verify searches longer"
 	}
 	return notes
+}
+
+// caveats states why a counterexample with more nodes may be no fault of the protocol.
+func (f *Further) caveats() []summary.Statement {
+	if f.Quorums != nil {
+		const constant = "That search keeps the constant %s, which may be the only cause."
+		return []summary.Statement{{Text: fmt.Sprintf(constant, numeral.And(f.Quorums))}}
+	}
+	return []summary.Statement{
+		{Text: "This matters only if that role can have more nodes; a single coordinator or store cannot."},
+		{Text: "The new node has only the facts that are stated for its role or for *."},
+	}
 }
 
 // longer describes a violation that disappears in a longer run.

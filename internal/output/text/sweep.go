@@ -127,6 +127,8 @@ func answer(style Style, c sweep.Cell) string {
 		return style.Paint(Good, "certified")
 	case c.Alone():
 		return style.Paint(Bad, "violated without faults")
+	case c.Transient:
+		return style.Paint(Doubt, "ends too early")
 	case c.Answer == sweep.Breaks:
 		return style.Paint(Bad, "counterexample")
 	case c.Answer == sweep.Overflow:
