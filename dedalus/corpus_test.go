@@ -56,7 +56,7 @@ func corpusView(p *dedalus.Program, diagnostics dedalus.Diagnostics, view, args 
 			fmt.Fprintf(&b, "doubt: %s\n", doubt)
 		}
 		fmt.Fprintf(&b, "at load: %v; latched: %v; all: %v\n",
-			briefly(diagnostics.Warnings()), briefly(p.Latched()), briefly(p.AllFindings()))
+			briefly(diagnostics.Warnings()), briefly(latched(p)), briefly(p.AllFindings()))
 	case view == "print":
 		fmt.Fprintf(&b, "%slanguage %d; constants %v\n", p, p.Language(), p.Constants())
 		if old := p.Version1(); old != nil {
@@ -113,8 +113,8 @@ func writeSetting(b *strings.Builder, p *dedalus.Program, args string) {
 		}
 		return
 	}
-	writeDiagnostics(b, slices.Concat(p.Horizon(s.Spec.EOT), p.Inadmissible(s), p.ForgottenUnder(s), p.Misplaced(s.Nodes)))
-	fmt.Fprintf(b, "forgotten at any node: %v\n", briefly(p.Forgotten(s.Spec.Restarts)))
+	writeDiagnostics(b, slices.Concat(p.Horizon(s.Spec.EOT), p.Inadmissible(s), forgottenUnder(p, s), misplaced(p, s.Nodes)))
+	fmt.Fprintf(b, "forgotten at any node: %v\n", briefly(forgotten(p, s.Spec.Restarts)))
 }
 
 func writeLowered(b *strings.Builder, p *datalog.Program) {

@@ -48,7 +48,7 @@ func TestDoubt(t *testing.T) {
 		}
 		// The protocol is incomplete, so some of its relations are unused.
 		found = slices.DeleteFunc(found, func(d dedalus.Diagnostic) bool { return d.Code == "unread" })
-		if got := firstDoubt(append(found, p.Misplaced(p.Settings().Nodes)...)); (got != "") != want {
+		if got := firstDoubt(append(found, misplaced(p, p.Settings().Nodes)...)); (got != "") != want {
 			t.Errorf("%s: got doubt %q", text, got)
 		}
 	}

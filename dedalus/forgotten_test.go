@@ -40,10 +40,10 @@ never(N) :- peer(N, M), disk(N, M), always(N, M), learned(N, M), once(N, M);
 `)
 	const want = "a restarted node loses peer, and no rule restores it; " +
 		"a restart erases learned, which only invariants read, so a violation can go unnoticed"
-	if got := messages(p.Forgotten(1)); got != want {
+	if got := messages(forgotten(p, 1)); got != want {
 		t.Errorf("%q", got)
 	}
-	if got := messages(p.Forgotten(0)); got != "" {
+	if got := messages(forgotten(p, 0)); got != "" {
 		t.Errorf("%q where nothing comes back", got)
 	}
 	if got := messages(p.OwnHorizon()); got != want {
@@ -70,7 +70,7 @@ func TestLatched(t *testing.T) {
 		begin + two + `two(G)@next :- two(G), w(G, _);` + post:                   false,
 		begin + keep + post + two + `two(G) :- w(G, "c"); post(G) :- w(G, "d");`: true,
 	} {
-		if got := messages(mustParse(t, src).Latched()); (got != "") != found {
+		if got := messages(latched(mustParse(t, src))); (got != "") != found {
 			t.Errorf("%s: %q", src, got)
 		}
 	}

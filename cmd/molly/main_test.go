@@ -87,9 +87,8 @@ func TestScripts(t *testing.T) {
 }
 
 // firstTier lists the scripts of a plain go test: those of the main commands for specs.
-const firstTier = `certified check counterexample defaults determinism diagnostics draw_controls
-	draw_counterexample draw_steps explain fmt ghost_fact lint no_minimize overflow run schema
-	silent trivial_beside_violation wrong_file`
+const firstTier = `certified check counterexample defaults determinism diagnostics
+	draw_counterexample explain fmt ghost_fact lint overflow run schema silent trivial_beside_violation`
 
 // scripts lists the scripts to run.
 func scripts(t *testing.T) []string {

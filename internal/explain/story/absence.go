@@ -53,7 +53,7 @@ func (b *builder) absences() (list []waits.Absence, readers map[facts.TupleAt]*[
 		if !s.Conflict || s.Kind != Gain || len(discards) == 0 {
 			continue
 		}
-		for _, f := range b.readsOf(s).firings.list() {
+		for _, f := range b.readsOf(s).firings.List() {
 			for _, pattern := range f.bindings[0].Negated() {
 				add(waits.Absence{Fact: pattern, Admits: isDiscard}, &s.Causes)
 			}

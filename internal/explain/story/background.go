@@ -114,7 +114,7 @@ func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
 				}
 			}
 		}
-		for _, f := range b.readsOf(step).firings.list() {
+		for _, f := range b.readsOf(step).firings.List() {
 			for _, premise := range f.bindings[0].Premises {
 				if step.Kind == Still {
 					note(b.Run.Fact(premise), true)

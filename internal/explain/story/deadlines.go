@@ -28,7 +28,7 @@ func (s *Story) PendingDeadlines(c Claim) []*Step {
 
 // deadlines returns the writes behind the comparisons that would fail at another reading of their clock.
 func (x *Index) deadlines(r *reads, reading int64) (list []*Step) {
-	for _, f := range r.firings.list() {
+	for _, f := range r.firings.List() {
 		b := f.bindings[0]
 		other := x.withClock(b, reading)
 		for i, l := range b.Rule.Body {

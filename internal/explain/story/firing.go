@@ -6,6 +6,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/story/trail"
 	"molly/internal/facts"
 )
 
@@ -15,7 +16,7 @@ type firing struct {
 	tuple    datalog.Fact
 	bindings []facts.Binding
 	causes   []Cause
-	below    *trail // of a recursive view: the firings that it reads
+	below    *trail.Trail[firing] // of a recursive view: the firings that it reads
 }
 
 // Firing describes the rule behind a step, or behind a view that the step reads.
@@ -41,10 +42,10 @@ func (x *Index) noteFiring(r *reads, fact datalog.Fact, bindings []facts.Binding
 	}
 	f := firing{tuple: tuple, bindings: bindings, causes: slices.Clone(r.causes)}
 	// Otherwise each tuple of a recursion would list all earlier ones.
-	if r.firings.passes(rule) {
+	if r.firings.Passes(rule) {
 		f.below, r.firings = r.firings, nil
 	}
-	r.firings = r.firings.with(f)
+	r.firings = r.firings.With(f, rule, tuple)
 }
 
 // DeletedOn reports whether a delete rule causes a Loss, and returns its first other premise, if any.
@@ -52,7 +53,7 @@ func (x *Index) DeletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
 	if loss.Kind != Loss {
 		return premise, false
 	}
-	for _, f := range x.readsOf(loss).firings.list() {
+	for _, f := range x.readsOf(loss).firings.List() {
 		if !x.Deletes(f.bindings[0].Rule) || !facts.Covers(loss.Tuple, f.tuple) {
 			continue
 		}
@@ -70,10 +71,10 @@ func (x *Index) DeletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
 // premises first.
 func (s *Story) Firings(step *Step) (own Firing, views []Firing) {
 	var others []firing
-	for _, f := range s.Index.readsOf(step).firings.list() {
+	for _, f := range s.Index.readsOf(step).firings.List() {
 		if s.Index.takes(f, step) {
 			own = s.describe(f)
-			others = append(others, f.below.list()...)
+			others = append(others, f.below.List()...)
 		} else {
 			others = append(others, f)
 		}
@@ -85,7 +86,7 @@ func (s *Story) Firings(step *Step) (own Firing, views []Firing) {
 }
 
 // Below returns the views that a recursive view reads. [Story.Firings] leaves them out.
-func (s *Story) Below(view Firing) []Firing { return s.views(view.source.below.list()) }
+func (s *Story) Below(view Firing) []Firing { return s.views(view.source.below.List()) }
 
 func (s *Story) views(firings []firing) (list []Firing) {
 	for _, f := range firings {
@@ -143,7 +144,7 @@ func (x *Index) Tests(s *Step) (list []*facts.Guard) {
 	if !decides && !mayBeEarly {
 		return nil
 	}
-	for _, f := range x.readsOf(s).firings.list() {
+	for _, f := range x.readsOf(s).firings.List() {
 		b := f.bindings[0]
 		if x.Constant[b.Rule.Head.Relation] && !x.takes(f, s) { // it holds in every round, so it is no reason
 			continue
@@ -184,7 +185,7 @@ func (x *Index) ruleOf(s *Step) *datalog.Rule {
 	if s.Guard != nil {
 		return s.Guard.Attempt.Rule
 	}
-	for _, f := range slices.Backward(x.readsOf(s).firings.list()) {
+	for _, f := range slices.Backward(x.readsOf(s).firings.List()) {
 		if x.takes(f, s) {
 			return f.bindings[0].Rule
 		}

@@ -5,14 +5,15 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/internal/explain/story/trail"
 	"molly/internal/facts"
 )
 
 // reads is what a derivation depends on, with its views and helpers looked through.
 type reads struct {
 	causes  []Cause
-	counts  []datalog.Fact // the tuples of source relations that count
-	firings *trail         // the rules of the source program that it passes through, premises first
+	counts  []datalog.Fact       // the tuples of source relations that count
+	firings *trail.Trail[firing] // the rules of the source program that it passes through, premises first
 }
 
 func (r *reads) add(c Cause) {
@@ -46,7 +47,7 @@ func (r *reads) merge(other *reads, as Cause) {
 		}
 	}
 	if !as.weak {
-		r.firings = r.firings.join(other.firings)
+		r.firings = r.firings.Join(other.firings)
 	}
 }
 

@@ -1,4 +1,4 @@
-package bugs
+package crosscheck
 
 import (
 	"path/filepath"
@@ -10,9 +10,9 @@ import (
 	"molly/verify"
 )
 
-// The faulty version of each model has a counterexample, and the fixed version is certified.
-func TestVerdicts(t *testing.T) {
-	cores, _ := filepath.Glob("*.core.ded")
+// The faulty version of each model in examples/bugs has a counterexample, and the fixed version is certified.
+func TestVerdictsOfBugExamples(t *testing.T) {
+	cores, _ := filepath.Glob("../../../examples/bugs/*.core.ded")
 	if len(cores) == 0 {
 		t.Fatal("no models")
 	}
