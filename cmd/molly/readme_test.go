@@ -398,7 +398,7 @@ func TestNamedTests(t *testing.T) {
 		"internal/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/internal/symmetry",
 		"verify", "verify/prove", "internal/proof/search/interleave",
 		"internal/proof/trusted/translate", "internal/proof/validate",
-		"provenance", "internal/explain/story", "internal/spec/obligation",
+		"provenance", "internal/explain/story", "internal/explain/trail", "internal/spec/obligation",
 		"eval/internal/mutex", "internal/dev/sugar",
 		"internal/dev/laws", "explore", "node/session", "dedalus", "eval/circuit", "internal/base/cdcl",
 		"internal/decide/tolerance", "internal/facts/linear", "internal/explain/support",

@@ -6,7 +6,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/explain/story/trail"
+	"molly/internal/explain/trail"
 	"molly/internal/facts"
 )
 

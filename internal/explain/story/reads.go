@@ -5,7 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/internal/explain/story/trail"
+	"molly/internal/explain/trail"
 	"molly/internal/facts"
 )
 
