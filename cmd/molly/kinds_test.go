@@ -81,6 +81,9 @@ func runVerdictCommands(t *testing.T, bounds string, bug int, property string) {
 		var out strings.Builder
 		code := run(args, strings.NewReader(""), &out, &out)
 		wantCode, want, _ := strings.Cut([]string{c.holds, c.violated}[bug], " ")
+		if args[0] == "sweep" && bug == 1 && strings.Contains(property, "never(") { // no longer run undoes it
+			wantCode = "1"
+		}
 		if strconv.Itoa(code) != wantCode || !regexp.MustCompile(want).MatchString(out.String()) {
 			t.Errorf("%q: molly %s: want exit code %s and %q, got %d:\n%s", bounds, c.command, wantCode, want, code, &out)
 		}

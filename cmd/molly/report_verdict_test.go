@@ -82,6 +82,9 @@ func TestReportStatesWhatVerifyStates(t *testing.T) {
 				folder := filepath.Join(t.TempDir(), "page")
 				standardOutput("", append(append(command, folder), args...)...)
 				statements := statementsOf(t, folder)
+				for i := range statements { // the advice to accept a doubt repeats the command itself
+					statements[i] = strings.Replace(statements[i], "molly "+strings.Join(command, " ")+" "+folder, "molly verify", 1)
+				}
 				page, rest := strings.Join(statements, "\n"), withoutLayout(printed)
 				for _, statement := range statements {
 					if statement == "no faults" { // the terminal has "none" below a title

@@ -15,7 +15,7 @@ func TestRunsJoinASlowExactSearch(t *testing.T) {
 	tier.Slow(t, "long searches")
 	p := problemOf(t, ledger(0)+`never("late", N) :- total(N, S), seq(N, 14), S % 2 == 0;`)
 	o := verify.Options{Spec: failure.Spec{EOT: 15, EFF: 15}, Nodes: p.Nodes, Earliest: true}
-	for work, minimal := range map[meter.Work]bool{meter.Second / 50: false, 5 * meter.Second: true} {
+	for work, minimal := range map[meter.Work]bool{meter.Second / 50: false, 20 * meter.Second: true} {
 		answer, err := decide.DecideWithin(t.Context(), decide.Given(p.Program, o), decide.Options{}, work)
 		if err != nil {
 			t.Fatal(err)

@@ -85,8 +85,12 @@ func TestTheRecoveryTimeGetsOnlyItsPartOfTheEffort(t *testing.T) {
 	for _, search := range []decide.RecoverySearch{decide.SkipRecovery, decide.BriefRecovery, decide.FullRecovery} {
 		var spent meter.Work
 		a, err := decide.Decide(meter.Counting(t.Context(), &spent), *p, decide.Options{Effort: effort, Recovery: search})
-		if err != nil || a.Verdict.Grade() != verify.GradePass || a.WholeProof().Recovery != prove.UnknownRecovery {
-			t.Fatalf("search %d: got %+v, %v; want a proof without a recovery time", search, a, err)
+		if err != nil {
+			t.Fatal(err)
+		}
+		doubt.Settle(t.Context(), source, a)
+		if a.Verdict.Grade() != verify.GradePass || a.WholeProof().Recovery != prove.UnknownRecovery {
+			t.Fatalf("search %d: got %+v; want a proof without a recovery time", search, a.Verdict)
 		}
 		work[search] = spent
 	}

@@ -3,6 +3,7 @@ package tolerance
 import (
 	"context"
 	"errors"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -148,7 +149,7 @@ func TestRows(t *testing.T) {
 			"restarts":  "proved for all run lengths, recovers in 1 round if crashes stop, if the node restarts",
 			"combined":  "proved for all run lengths, recovers in 1 round if crashes stop, if the node restarts",
 		}},
-		{"a proof refutes a row that the search certifies", `// molly: eot=3 eff=2 loss=no nodes=a,b
+		{"a proof refutes a row that the search certifies", `// molly: eot=3 eff=2 loss=no delay=0 nodes=a,b
 			// lint:file-ignore silent-node the bounds are meant to be too short
 			// lint:file-ignore vacuous likewise
 			persistent got;
@@ -304,7 +305,11 @@ func TestCoresDoNotAffectResults(t *testing.T) {
 		r := analyze(t, "delivery/retry")
 		var table strings.Builder
 		for _, row := range r.Rows {
-			fmt.Fprintln(&table, row.Name, r.Describe(&row), row.Progress)
+			outcome, err := json.Marshal(row.Progress) // its other fields are pointers
+			if err != nil {
+				t.Fatal(err)
+			}
+			fmt.Fprintln(&table, row.Name, r.Describe(&row), string(outcome))
 		}
 		tables = append(tables, table.String())
 	}
