@@ -25,7 +25,7 @@ func must[T any](t *testing.T) func(T, error) T {
 
 // division returns a spec that can divide by zero, and the certificates that release 0.14.0 wrote for it.
 func division(t *testing.T) (*molly.Program, *certify.Certificate, *prove.Certificate) {
-	const dir = "testdata/division/"
+	const dir = "../../legacy/testdata/division/" // each spec below internal/dev must have a verdict
 	file := must[[]byte](t)(os.ReadFile(dir + "proof.cert"))
 	return must[*molly.Program](t)(molly.Load(t.Context(), dir+"zero.ded")),
 		must[*certify.Certificate](t)(molly.ReadCertificate(dir + "bounded.cert")),
