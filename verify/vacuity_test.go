@@ -51,13 +51,32 @@ func comesNear(p *datalog.Program, runs []*naive.Result, r datalog.RelID, above 
 			}
 		}
 	}
-	if slices.Contains(above, r) || (r != p.Never && readByState(p, r, nil)) {
+	if slices.Contains(above, r) || (r != p.Never && readByState(p, r, nil) && !isForbiddenFlag(p, r)) {
 		return false
 	}
 	return slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
 		return rule.Head.Relation == r && !slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
 			return l.Kind == datalog.Positive && !comesNear(p, runs, l.Atom.Relation, append(above, r))
 		})
+	})
+}
+
+// isForbiddenFlag reports whether a relation is stored, is no message, and must stay empty.
+func isForbiddenFlag(p *datalog.Program, r datalog.RelID) bool {
+	isMessage := slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
+		return rule.Timing == datalog.Asynchronous && p.SourceName(rule.Head.Relation) == p.SourceName(r)
+	})
+	return !isMessage && p.CarriesOver(r) && derivesNever(p, r, nil)
+}
+
+// derivesNever reports whether rules with a single premise lead from a relation to never.
+func derivesNever(p *datalog.Program, r datalog.RelID, below []datalog.RelID) bool {
+	if r == p.Never || slices.Contains(below, r) {
+		return r == p.Never
+	}
+	return slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
+		alone := len(rule.Body) == 1 && rule.Body[0].Kind != datalog.Comparison && rule.Body[0].Atom.Relation == r
+		return alone && derivesNever(p, rule.Head.Relation, append(below, r))
 	})
 }
 

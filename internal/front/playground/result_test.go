@@ -188,6 +188,7 @@ func TestTypedSettings(t *testing.T) {
 	v.Expect(`[document.getElementById("stale").hidden, document.getElementById("pauses").value]`, "false,some")
 
 	// An emptied field shows the program's value again.
+	v.Wait(`document.getElementById("problem").textContent.startsWith("pauses")`) // that answer moves the button
 	v.click("#own")
 	v.fill("nodes", "")
 	v.pressVerify()

@@ -1,7 +1,8 @@
 "use strict";
 // Keys and buttons, and the stream of changes.
 
-const isField = (e) => ["INPUT", "TEXTAREA"].includes(e.tagName);
+// The field of a closed dialog can keep the focus until the next frame.
+const isField = (e) => ["INPUT", "TEXTAREA"].includes(e.tagName) && !e.closest("dialog:not([open])");
 const takesEnter = (e) => e.matches("button, a[href], summary");
 const isPlain = (event) => view && !event.ctrlKey && !event.metaKey && !event.altKey && !$("keys").open;
 
