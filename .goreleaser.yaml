@@ -44,8 +44,10 @@ archives:
       - editors/nvim
       - protocols/**/*.ded
       - cluster/README.md
+      - eval/internal/mutex/reducer.go
       - example_test.go
       - hazard/cnf/lexleader.go
+      - internal/decide/doc.go
       - internal/dev/architecture/layers_test.go
       - internal/dev/bench/programs/*.ded
       - internal/dev/bench/testdata/interleaved
@@ -53,7 +55,17 @@ archives:
       - internal/dev/bench/testdata/timed
       - internal/dev/bench/testdata/tlc
       - internal/dev/laws/doc.go
+      - internal/explain/outline/outline.go
+      - internal/explain/story/doc.go
       - internal/legacy/meaning.go
+      - internal/output/asp/doc.go
+      - internal/proof/doc.go
+      - internal/proof/search/interleave/search.go
+      - internal/proof/trusted/limit/doc.go
+      - internal/proof/trusted/relative/doc.go
+      - internal/proof/trusted/sentset/model.go
+      - internal/proof/trusted/serial/serial.go
+      - internal/runs/machine/doc.go
       - node/etcdraft/README.md
       - node/sample/lock/lock.go
       - provenance/example_ldfi_test.go
@@ -61,6 +73,7 @@ archives:
       - internal/proof/trusted/proofcheck/doc.go
       - internal/proof/trusted/proofcheck/proof.go
       - internal/proof/trusted/translate/doc.go
+      - verify/internal/symmetry/doc.go
       - verify/prove/testdata/corner
       - verify/testdata/failure-cases.md
       - src: packed/man/*
