@@ -81,7 +81,7 @@ func runVerdictCommands(t *testing.T, bounds string, bug int, property string) {
 		var out strings.Builder
 		code := run(args, strings.NewReader(""), &out, &out)
 		wantCode, want, _ := strings.Cut([]string{c.holds, c.violated}[bug], " ")
-		if args[0] == "sweep" && bug == 1 && strings.Contains(property, "never(") { // no longer run undoes it
+		if args[0] == "sweep" && bug == 1 && strings.Contains(property, "never(") { // a violation of never fails a grid
 			wantCode = "1"
 		}
 		if strconv.Itoa(code) != wantCode || !regexp.MustCompile(want).MatchString(out.String()) {
