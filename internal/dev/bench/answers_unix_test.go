@@ -4,6 +4,7 @@ package main
 
 import (
 	"bufio"
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -88,7 +89,7 @@ func compareProofs(b *testing.B, molly, baseline string) {
 
 // measureWatch reports the wall-clock time from an edit that keeps a flaw, and from its fix, to the first result.
 func measureWatch(b *testing.B, molly string) {
-	fixed := strings.ReplaceAll(readSpec(b, "protocols/consensus/vr.ded"), "// expect:", "//")
+	fixed := strings.ReplaceAll(readSpec(b, "protocols/consensus/vr.ded"), "// expect:", "// //")
 	flawed := strings.Replace(fixed, "const EagerTransfer = 0", "const EagerTransfer = 1", 1)
 	file := filepath.Join(b.TempDir(), "vr.ded")
 	save := func(text string) time.Time {
@@ -98,7 +99,9 @@ func measureWatch(b *testing.B, molly string) {
 		return time.Now()
 	}
 	save(flawed)
-	watch := exec.CommandContext(b.Context(), molly, "watch", file)
+	ctx, cancel := context.WithTimeout(b.Context(), 5*time.Minute) // watch never ends, even if a line is missing
+	defer cancel()
+	watch := exec.CommandContext(ctx, molly, "watch", file)
 	out, err := watch.StdoutPipe()
 	if err == nil {
 		err = watch.Start()
