@@ -129,6 +129,7 @@ func (s *Stored) exercised(ctx context.Context, p *setup, effort meter.Work) *pr
 	o := p.proofOptions(p.Program, prove.Options{Settle: p.settled})
 	r.Properties, err = prove.Exercise(limited, p.Program, o, r.Recovery)
 	if err == nil {
+		r.UniqueKeys = s.Proof.UniqueKeys(ctx, p.Program) // another search for them can take longer than the proof did
 		return r
 	}
 	if s.Unexercised != nil && ctx.Err() == nil {

@@ -219,8 +219,17 @@ func TestLemmasExcludeOnlyImpossibleKeyConflicts(t *testing.T) {
 		both(N, V)@next :- m(N, _), two(N, V);
 		never("x") :- one(N, V), notin both(N, V);`)
 	one, _ := p.Datalog().Lookup("one")
-	if r := byLemmas(t, p, nil); len(r.UniqueKeys) != 1 || r.UniqueKeys[0] != one {
+	r := byLemmas(t, p, nil)
+	if len(r.UniqueKeys) != 1 || r.UniqueKeys[0] != one {
 		t.Errorf("the keys %v of %v are unique; want only %d", r.UniqueKeys, p.Datalog().DoubtfulKeys(), one)
+	}
+	stored := r.Certificate(p)
+	if got := stored.UniqueKeys(t.Context(), p.Datalog()); len(got) != 1 || got[0] != one {
+		t.Errorf("the certificate shows the keys %v to be unique; want only %d", got, one)
+	}
+	stored.Clauses = append(stored.Clauses, nil) // false excludes every conflict, but does not hold initially
+	if got := stored.UniqueKeys(t.Context(), p.Datalog()); got != nil {
+		t.Errorf("a false lemma shows the keys %v to be unique", got)
 	}
 }
 

@@ -108,11 +108,10 @@ func (x *induction) decideWatch(ctx context.Context, i int) (*Witness, error) {
 }
 
 // watchKeys lets the proof exclude the warning key-conflict, whose bounded search would hardly end. Most
-// proofs need those lemmas anyway. A cap hides runs in which a warning can have its scenario.
+// proofs need those lemmas anyway.
 func (x *induction) watchKeys() {
 	for _, id := range x.written.DoubtfulKeys() {
-		// Two old times have one image, which would hide their conflict.
-		if x.models(id) && len(x.Caps) == 0 && !x.abstract.Times.In(id) {
+		if x.models(id) && showsConflicts(x.abstract, x.Caps, id) {
 			x.keys = append(x.keys, id)
 			x.conditions = append(x.conditions, func(s *sentset.System) circuit.Lit {
 				return keyConflict(s.Circuit, &x.relations[id], s.Tuples(id))

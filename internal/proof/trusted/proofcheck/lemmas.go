@@ -60,33 +60,38 @@ func (c *Proof) checkLemmaFields(p *datalog.Program) error {
 }
 
 func (c *Proof) checkAbstraction(ctx context.Context, p *datalog.Program) (Checked, error) {
-	m, err := LemmaModel(p, c.translation())
-	if err != nil {
-		return Checked{}, invalid("%v", err)
-	}
-	var progress *limit.Properties
-	var tracked []datalog.RelID
-	if c.Abstraction.Progress != nil {
-		if progress, err = ProgressProperties(m); err != nil {
-			return Checked{}, invalid("lemmas do not prove progress, because %v", err)
-		}
-		tracked = progress.Relations()
-	}
-	abstract, err := c.abstractSystem(m, tracked)
-	if err != nil {
-		return Checked{}, invalid("%v", err)
-	}
-	system, err := abstract.Ground(ctx)
+	subject, progress, err := c.GroundLemmas(ctx, p)
 	if err != nil {
 		return Checked{}, err
 	}
 	inv := check.Invariant{Sets: c.Abstraction.Sets, Clauses: c.Clauses}
 	if progress == nil {
-		err = check.Check(ctx, system, inv)
-	} else {
-		err = check.Progress(ctx, system, inv, *progress, c.Abstraction.Progress.proof())
+		return subject, check.Check(ctx, subject.Abstract, inv)
 	}
-	return Checked{Program: p, Abstract: system, WithFaults: m.Source}, err
+	return subject, check.Progress(ctx, subject.Abstract, inv, *progress, c.Abstraction.Progress.proof())
+}
+
+// GroundLemmas returns the system that a proof by lemmas is about, and its properties of progress or nil.
+// It does not check the lemmas.
+func (c *Proof) GroundLemmas(ctx context.Context, p *datalog.Program) (Checked, *limit.Properties, error) {
+	m, err := LemmaModel(p, c.translation())
+	if err != nil {
+		return Checked{}, nil, invalid("%v", err)
+	}
+	var progress *limit.Properties
+	var tracked []datalog.RelID
+	if c.Abstraction.Progress != nil {
+		if progress, err = ProgressProperties(m); err != nil {
+			return Checked{}, nil, invalid("lemmas do not prove progress, because %v", err)
+		}
+		tracked = progress.Relations()
+	}
+	abstract, err := c.abstractSystem(m, tracked)
+	if err != nil {
+		return Checked{}, nil, invalid("%v", err)
+	}
+	system, err := abstract.Ground(ctx)
+	return Checked{Program: p, Abstract: system, WithFaults: m.Source}, progress, err
 }
 
 // abstractSystem returns the model with the certificate's tuples. Too few cannot hide a run, because
