@@ -46,6 +46,7 @@ func repairTool(ctx context.Context, tell *progress, in repairInput) (answer, er
 		return answer{}, withDiagnostics(q, warnings, err)
 	}
 	out := wire.NewRepair(r)
+	out.AcceptedDoubts = q.Datalog().AcceptedDoubts
 	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))
 	var b strings.Builder
 	err = text.Repair(&b, text.Style{}, q.Subject(), r)
@@ -63,6 +64,7 @@ func coverageTool(ctx context.Context, tell *progress, in searchInput) (answer, 
 		return answer{}, withDiagnostics(q, warnings, err)
 	}
 	out := wire.NewSpecCoverage(r)
+	out.AcceptedDoubts = q.Datalog().AcceptedDoubts
 	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))
 	var b strings.Builder
 	err = text.Coverage(&b, text.Style{}, q.Subject(), r, text.CoverageDetail{Brief: true})

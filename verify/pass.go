@@ -23,12 +23,13 @@ func (g Grade) Passes() bool { return g >= GradeWeakPass }
 
 // Grounds describes a complete search or proof that found no violation.
 type Grounds struct {
-	Doubts       Doubts
-	Insufficient string // see [Verdict]
-	Unproved     bool   // see [Verdict]
-	Unreached    string // why a reachability claim fails, or ""
-	Vacuous      bool   // some invariant is not shown to be non-vacuous
-	OnlyClaims   bool   // the program has no invariant
+	Doubts        Doubts
+	SampledDoubts []string // see [Verdict]
+	Insufficient  string   // see [Verdict]
+	Unproved      bool     // see [Verdict]
+	Unreached     string   // why a reachability claim fails, or ""
+	Vacuous       bool     // some invariant is not shown to be non-vacuous
+	OnlyClaims    bool     // the program has no invariant
 }
 
 // Doubt returns the doubt that is the main reason why the result is no pass, or nil. Bounds that are too short,
@@ -98,7 +99,7 @@ func (v *Verdict) HasBounds() bool { return v.Spec.EOT > 0 }
 
 // Grounds returns the grounds of a certified verdict.
 func (v *Verdict) Grounds() Grounds {
-	g := Grounds{Doubts: v.Doubts, Insufficient: v.Insufficient, Unproved: v.Unproved, OnlyClaims: v.OnlyClaims}
+	g := Grounds{Doubts: v.Doubts, SampledDoubts: v.SampledDoubts, Insufficient: v.Insufficient, Unproved: v.Unproved, OnlyClaims: v.OnlyClaims}
 	g.Vacuous = v.Vacuous || len(v.PropertiesWith(StatusVacuous, StatusUndecided)) > 0
 	if v.ClaimsFail() {
 		g.Unreached = "a sometimes claim was not reached"

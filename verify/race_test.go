@@ -367,16 +367,15 @@ func TestRacingRulesDoNotMultiply(t *testing.T) {
 		old(S, K) :- n(S, K);
 		n(S, K + 1)@next :- x(S, _), y(S, _), z(S, _), old(S, K);
 		never(S) :- n(S, K), K > 2;`)
-	keyed, _ := p.Datalog().Lookup("n")
 	const views, columns = 3, 2
-	if added := len(p.Datalog().WithRacingUpdates(keyed, datalog.RacingValues).Rules) - len(p.Datalog().Rules); added != views+columns {
+	if added := len(p.Datalog().WithProbes(p.Datalog().Races(nil)[0].Probe()).Rules) - len(p.Datalog().Rules); added != views+columns {
 		t.Errorf("%d rules were added", added)
 	}
 	w, err := verify.NewSearchWorld(t.Context(), p.Datalog(), o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if found, err := w.Probe(t.Context(), w.Program().WithRacingUpdates(keyed, datalog.RacingValues), verify.Symbolic, nil); found == nil {
+	if found, err := w.Probe(t.Context(), w.Program().WithProbes(w.Program().Races(nil)[0].Probe()), verify.Symbolic, nil); found == nil {
 		t.Errorf("there is no race: %v", err)
 	}
 }

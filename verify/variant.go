@@ -37,14 +37,17 @@ func (w *World) Probe(ctx context.Context, p *datalog.Program, strategy Strategy
 	return variant.Judge(ctx, v.Findings[0].Scenario)
 }
 
-// Holds reports whether no admissible execution violates the invariants of a program. It fails like [Verify].
-func Holds(ctx context.Context, p *datalog.Program, o Options) (bool, error) {
+// AnyCounterexample returns the first counterexample that the symbolic search finds, or nil. It fails like [Verify].
+func AnyCounterexample(ctx context.Context, p *datalog.Program, o Options) (*Finding, error) {
 	w, err := NewSearchWorld(ctx, p, o)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	v, err := w.Verify(ctx, Options{Strategy: Symbolic, verdictOnly: true})
-	return err == nil && v.Kind == Certified, err
+	if v == nil || len(v.Findings) == 0 {
+		return nil, err
+	}
+	return &v.Findings[0], nil
 }
 
 // extends reports whether [eval.Evaluator.Extend] can add the new relations of a variant to an evaluation.

@@ -9,6 +9,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/failure"
 	"molly/hazard"
+	"molly/internal/base/meter"
 )
 
 // Kind is the overall result of a search.
@@ -76,6 +77,10 @@ type Verdict struct {
 	// Doubts keep a certified verdict from being a pass. The search does not see the source, so its caller sets
 	// them, as molly.Question.Verify does.
 	Doubts Doubts
+	// SampledDoubts has the codes of the doubts that no run has shown, but that no complete search has excluded.
+	SampledDoubts []string
+	// Work is that of all searches for the verdict, if package decide has run them. It limits the search for doubts.
+	Work meter.Work
 	// Insufficient, if the caller sets it, is another reason why a certified verdict is no pass, such as chosen
 	// bounds that are too short.
 	Insufficient string

@@ -99,6 +99,7 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	}
 	if f.sources.json {
 		out := wire.NewCount(tally, chances)
+		out.AcceptedDoubts = e.Datalog().AcceptedDoubts
 		out.Warnings, out.Elapsed = wire.Diagnostics(e.warnings), wire.Seconds(elapsed)
 		return cmp.Or(wire.Encode(&t.Out, out), e.passed(doubts))
 	}

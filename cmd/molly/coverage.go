@@ -65,6 +65,7 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 	e.warn(r.Verdict.Warnings)
 	if f.sources.json {
 		out := wire.NewSpecCoverage(r)
+		out.AcceptedDoubts = e.Datalog().AcceptedDoubts
 		out.Warnings, out.Elapsed = wire.Diagnostics(e.warnings), wire.Seconds(time.Since(start))
 		err = wire.Encode(&t.Out, out)
 	} else {

@@ -54,6 +54,7 @@ func (t *tool) hazard(c *cobra.Command, f *hazardFlags, files []string) error {
 	var written error
 	if f.sources.json {
 		out := wire.NewHazard(e.Datalog(), found)
+		out.AcceptedDoubts = e.Datalog().AcceptedDoubts
 		out.Warnings = wire.Diagnostics(e.warnings)
 		written = wire.Encode(&t.Out, out)
 	} else {

@@ -70,6 +70,7 @@ func (t *tool) repair(c *cobra.Command, f *repairFlags, files []string) error {
 	e.warn(r.Verdict.Warnings)
 	if f.sources.json {
 		out := wire.NewRepair(r)
+		out.AcceptedDoubts = e.Datalog().AcceptedDoubts
 		out.Warnings, out.Elapsed = wire.Diagnostics(e.warnings), wire.Seconds(time.Since(start))
 		err = wire.Encode(&t.Out, out)
 	} else {

@@ -195,6 +195,13 @@ func (p *Program) IsDefault(r *Rule) bool {
 	})
 }
 
+// Removes reports whether a premise of a delete rule reads the relation from which the rule deletes. Each `_` in the head
+// of such a rule has added one.
+func (p *Program) Removes(r *Rule, l Literal) bool {
+	head := &p.Relations[r.Head.Relation]
+	return head.Purpose == DeleteHelper && l.Kind == Positive && p.Relations[l.Atom.Relation].Name == head.For
+}
+
 // HasTuples reports whether a helper ends with the columns of the relation that it serves, except
 // for an envelope.
 func (p Purpose) HasTuples() bool { return p.traits().hasTuples }

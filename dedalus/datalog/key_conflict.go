@@ -26,23 +26,52 @@ func (p *Program) Writers(keyed RelID) (list []*Rule) {
 	return list
 }
 
-// WithKeyConflict returns a program whose only invariant is violated if a key of a relation has two values.
-// They are the premises of the violation. If writer is not nil, it must write one of them.
-func (p *Program) WithKeyConflict(keyed RelID, writer *Rule) *Program {
-	w := p.probing(keyed)
-	first, second, differs := keyed, keyed, Less
-	if writer != nil {
-		first, second, differs = w.helper(keyed, "written"), writer.Head.Relation, NotEqual
-		w.copyRule(writer.ID, first, Deductive)
-	}
-	one, other := w.pair(keyed, p.Relations[keyed].Key)
-	for column := range one {
-		if one[column] != other[column] {
-			w.add(Deductive, holds(w.Never, one[0]),
-				holds(first, one...), holds(second, other...), compare(one[column], differs, other[column]))
+// KeyConflict fires if a key of a relation has two values. They are the premises of the violation.
+func KeyConflict(keyed RelID) Probe {
+	return func(x *probing) { x.forbidConflict(keyed, keyed, keyed) }
+}
+
+// KeyConflictBy is like [KeyConflict], but one of [Program.Writers] must write the first value.
+func KeyConflictBy(keyed RelID, writer *Rule) Probe {
+	return func(x *probing) { x.forbidConflict(keyed, x.written(keyed, writer), writer.Head.Relation) }
+}
+
+// KeyConflictAmong is like [KeyConflict], but some of [Program.Writers] must write both values.
+func KeyConflictAmong(keyed RelID, writers []*Rule) Probe {
+	return func(x *probing) {
+		// A write for this round does not conflict with one for the next.
+		isNow := func(r *Rule) bool { return r.Head.Relation == keyed }
+		isNext := func(r *Rule) bool { return !isNow(r) }
+		for _, others := range []func(*Rule) bool{isNow, isNext} {
+			if group := slices.DeleteFunc(slices.Clone(writers), others); len(group) > 0 {
+				written := x.written(keyed, group...)
+				x.forbidConflict(keyed, written, written)
+			}
 		}
 	}
-	return w.finish()
+}
+
+// written adds a helper with the tuples that some rules derive.
+func (x *probing) written(keyed RelID, writers ...*Rule) RelID {
+	written := x.w.helper(keyed, "written")
+	for _, r := range writers {
+		x.w.copyRule(r.ID, written, Deductive)
+	}
+	return written
+}
+
+// forbidConflict fires if two relations with the columns of a keyed one have different values for one key.
+func (x *probing) forbidConflict(keyed, first, second RelID) {
+	one, other := x.w.pair(keyed, x.w.Relations[keyed].Key)
+	differs := NotEqual
+	if first == second {
+		differs = Less // each pair once
+	}
+	for column := range one {
+		if one[column] != other[column] {
+			x.forbid(holds(first, one...), holds(second, other...), compare(one[column], differs, other[column]))
+		}
+	}
 }
 
 // pair returns the variables for two tuples of a relation that agree in some columns.

@@ -66,17 +66,18 @@ func (p *Program) WithOperation(l *Linearizable, name Value, returned bool) *Pro
 	return w.finish()
 }
 
-// WithReusedIDs returns a program whose only invariant is violated if a client repeats a call after its
-// return. That call is the first premise of the violation.
-func (p *Program) WithReusedIDs(l *Linearizable) *Program {
-	w := p.probing(l.Call)
-	call := w.tuple(l.Call)
-	client, id := call[0], call[1]
-	held, ended := w.observer(l.Call, LastedHelper), w.observer(l.Done, LastedHelper, w.Relations[l.Call].Types[:2]...)
-	w.add(Inductive, holds(held, call...), holds(l.Call, call...))
-	w.add(Inductive, holds(ended, client, id), holds(l.Returns, nowhere, client, id, wildcardTerm))
-	w.add(Deductive, holds(w.Never, client), holds(l.Call, call...), holds(ended, client, id), not(holds(held, call...)))
-	return w.finish()
+// ReusedID fires if a call begins to hold after an operation with its ID has returned. That call is the first premise of
+// the violation.
+func ReusedID(l *Linearizable) Probe {
+	return func(x *probing) {
+		w := x.w
+		call := w.tuple(l.Call)
+		client, id := call[0], call[1]
+		held, ended := w.observer(l.Call, LastedHelper), w.observer(l.Done, LastedHelper, w.Relations[l.Call].Types[:2]...)
+		w.add(Inductive, holds(held, call...), holds(l.Call, call...))
+		w.add(Inductive, holds(ended, client, id), holds(l.Returns, nowhere, client, id, wildcardTerm))
+		x.forbid(holds(l.Call, call...), holds(ended, client, id), not(holds(held, call...)))
+	}
 }
 
 // WithHistoryErrors returns a program without invariants, whose monitors only detect errors in the histories.

@@ -50,32 +50,32 @@ func (p *Program) messageRules() (list []*Rule) {
 	return list
 }
 
-// WithMisdirected returns a program whose only invariant is violated if one of some rules sends a message from or to a
-// name that is no node. The premise of such a violation has 0, the sender and the receiver.
-func (p *Program) WithMisdirected(rules []*Rule, nodes []string) *Program {
-	w, found := p.detecting("misdirected.message", Integer, Text, Text)
-	for _, r := range rules {
+// Misdirected fires if a rule sends a message from or to a name that is no node. The premise of the violation has 0, the
+// sender and the receiver.
+func Misdirected(r *Rule, nodes []string) Probe {
+	return func(x *probing) {
+		found := x.detector("misdirected.message", Integer, Text, Text)
 		for _, end := range []Term{*r.Location, r.Head.Args[0].Term} {
 			var isNoNode []Literal
 			for _, node := range nodes {
 				isNoNode = append(isNoNode, compare(end, NotEqual, stringTerm(node)))
 			}
-			w.recordMessage(r, found, isNoNode...)
+			x.w.recordMessage(r, found, isNoNode...)
 		}
 	}
-	return w.finish()
 }
 
 // WithExchange returns a program whose only invariant is violated if a node sends a message to another, or another to it.
 func (p *Program) WithExchange(node string) *Program {
-	w, found := p.detecting("exchanged.message", Integer, Text, Text)
-	for _, r := range p.messageRules() {
-		from, to := *r.Location, r.Head.Args[0].Term
-		for _, end := range []Term{from, to} {
-			w.recordMessage(r, found, compare(end, Equal, stringTerm(node)), compare(from, NotEqual, to))
+	return p.WithProbes(func(x *probing) {
+		found := x.detector("exchanged.message", Integer, Text, Text)
+		for _, r := range p.messageRules() {
+			from, to := *r.Location, r.Head.Args[0].Term
+			for _, end := range []Term{from, to} {
+				x.w.recordMessage(r, found, compare(end, Equal, stringTerm(node)), compare(from, NotEqual, to))
+			}
 		}
-	}
-	return w.finish()
+	})
 }
 
 // recordMessage adds a rule that derives the sender and the receiver of a message that passes some tests.
@@ -88,12 +88,13 @@ func stringTerm(s string) Term { return Term{Kind: Constant, Value: String(s)} }
 
 // WithPreAfterFailure returns a program whose only invariant is violated if pre holds in a run with a crash or an outage.
 func (p *Program) WithPreAfterFailure() *Program {
-	w, found := p.detecting("failed.node", Integer)
-	for _, failed := range []RelID{p.Crash, p.Outage} {
-		if failed != NoRelation {
-			anyFailure := slices.Repeat([]Term{wildcardTerm}, p.Relations[failed].Arity())
-			w.add(Deductive, holds(found, nowhere), holds(p.Pre, w.tuple(p.Pre)...), holds(failed, anyFailure...))
+	return p.WithProbes(func(x *probing) {
+		found := x.detector("failed.node", Integer)
+		for _, failed := range []RelID{p.Crash, p.Outage} {
+			if failed != NoRelation {
+				anyFailure := slices.Repeat([]Term{wildcardTerm}, p.Relations[failed].Arity())
+				x.w.add(Deductive, holds(found, nowhere), holds(p.Pre, x.w.tuple(p.Pre)...), holds(failed, anyFailure...))
+			}
 		}
-	}
-	return w.finish()
+	})
 }

@@ -93,12 +93,24 @@ func (s renaming) embeds(premises, given []Literal, attempts *int) bool {
 	return false
 }
 
-// WithOrphanedParts returns a program whose only invariant is violated in the round after a part is sent
-// without its header. The premise of such a violation has the sender, followed by the part.
-func (p *Program) WithOrphanedParts(d *Part) *Program {
-	w, orphaned := p.detecting("orphaned.part", append([]Type{Text}, p.Relations[d.Relation].Types...)...)
-	header, part, e := w.leaving(d.Header), w.leaving(d.Relation), w.enclosure(d)
-	anyHeader := slices.Concat(e.sender, e.anyHeader(d))
-	w.add(Inductive, holds(orphaned, e.withPart()...), holds(part, e.withPart()...), not(holds(header, anyHeader...)))
-	return w.finish()
+// OrphanedPart fires in the round after a part is sent without its header. The premise of the violation has the sender,
+// followed by the part.
+func OrphanedPart(d *Part) Probe {
+	return func(x *probing) {
+		orphaned := x.detector("orphaned.part", append([]Type{Text}, x.w.Relations[d.Relation].Types...)...)
+		header, part, e := x.sent(d.Header), x.sent(d.Relation), x.w.enclosure(d)
+		anyHeader := slices.Concat(e.sender, e.anyHeader(d))
+		x.w.add(Inductive, holds(orphaned, e.withPart()...), holds(part, e.withPart()...), not(holds(header, anyHeader...)))
+	}
+}
+
+// sent adds a relation with the sender and the columns of each message that is sent in this round. A [LeavingHelper]
+// would not do, because [Program.WithFaults] removes its rules.
+func (x *probing) sent(message RelID) RelID {
+	w := x.w
+	sent := w.relation(Relation{Name: "sent.message", Types: append([]Type{Text}, w.Relations[message].Types...)})
+	for _, r := range w.sendersOf(message) {
+		w.Rules = append(w.Rules, w.recordSending(*r, sent))
+	}
+	return sent
 }

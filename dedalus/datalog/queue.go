@@ -74,6 +74,29 @@ func (p *Program) isQueued(r RelID) bool {
 	return slices.ContainsFunc(p.Queues, func(q Queue) bool { return slices.Contains(q.Relations, r) })
 }
 
+// WithQueue returns a program in which some messages share one queue, also with those that share a queue with any of them.
+// p must not have the rules of a failure model yet.
+func (p *Program) WithQueue(messages []RelID) *Program {
+	w := p.withSameInputs()
+	w.Queues, w.choicesAdded, w.choicesFor = nil, false, choicesFor{}
+	var merged Queue
+	for _, q := range p.Queues {
+		if slices.ContainsFunc(q.Relations, func(r RelID) bool { return slices.Contains(messages, r) }) {
+			merged = Queue{slices.Concat(merged.Relations, q.Relations), slices.Concat(merged.Positions, q.Positions)}
+		} else {
+			w.Queues = append(w.Queues, q)
+		}
+	}
+	for _, r := range messages {
+		if !p.isQueued(r) {
+			merged = Queue{append(merged.Relations, r), append(merged.Positions, p.Defined(r))}
+		}
+	}
+	w.Queues = append(w.Queues, merged)
+	w.queues(p.rewritten.queues.queueMode)
+	return w.finish()
+}
+
 // rewrittenQueues records the work of [rewriter.queues].
 type rewrittenQueues struct {
 	queueMode

@@ -8,68 +8,90 @@ import (
 // maxUnfoldings limits the bodies in which one update is searched for a message and a read.
 const maxUnfoldings = 64
 
-// racing builds the rules that detect racing updates of one keyed relation.
-type racing struct {
-	w       *rewriter
-	source  *Program
-	keyed   RelID
-	updates []updates
+// Race has the ways in which two messages that are not in one queue may update the same key of a relation in one round,
+// although both read its value.
+type Race struct {
+	Keyed    RelID
+	Messages []RelID // that take part, sorted
+	// Decides means that the old value also decides another write or a message, such as a vote.
+	Decides bool
+
+	pairs [][2]*updates
 }
 
-// updates is a helper with the key that a message updates, followed by the message.
+// updates has the rules by which one message has one effect on a keyed relation. Their heads have the key that they
+// update, followed by the message, and lack a relation.
 type updates struct {
-	helper, message RelID
-	effect          effect
+	message RelID
+	effect  effect
+	rules   []Rule
 }
 
-// WithRacingUpdates returns a program whose only invariant is violated if two messages that are not
-// in one queue update the same key of a relation in one round, and both read its value. The two premises of
-// such a violation have the key, followed by a message of the relation that they serve. The program is
-// nil if no rules have that kind of race.
-func (p *Program) WithRacingUpdates(keyed RelID, kind Race) *Program {
-	if p.Relations[keyed].Key == nil || p.Relations[keyed].Ghost {
-		return nil
-	}
-	x := &racing{w: p.probing(keyed), source: p, keyed: keyed}
-	for _, r := range p.Rules {
-		h := p.Relations[r.Head.Relation]
-		if h.Purpose == UpdateHelper && h.For == p.Relations[keyed].Name && !r.Aggregates() {
-			for _, unfolded := range x.unfold(r) {
-				x.record(unfolded)
+// racing collects the updates of one keyed relation.
+type racing struct {
+	source    *Program
+	isMessage []bool // by relation
+	keyed     RelID
+	updates   []*updates
+}
+
+// Races lists the keyed relations whose rules do not rule out a race. It leaves out the updates that skip selects; nil
+// selects none.
+func (p *Program) Races(skip func(*Rule) bool) (list []Race) {
+	var isMessage []bool
+	for id, keyed := range p.Relations {
+		if keyed.Key == nil || keyed.Ghost {
+			continue
+		}
+		for len(isMessage) < len(p.Relations) { // only a program with a key needs them
+			isMessage = append(isMessage, p.isMessage(RelID(len(isMessage))))
+		}
+		x := &racing{source: p, isMessage: isMessage, keyed: RelID(id)}
+		for _, r := range p.Writers(x.keyed) {
+			if r.Head.Relation != x.keyed && !r.Aggregates() && (skip == nil || !skip(r)) {
+				for _, unfolded := range x.unfold(*r) {
+					x.record(unfolded)
+				}
 			}
 		}
+		if race := x.race(); race.pairs != nil {
+			list = append(list, race)
+		}
 	}
-	recorded := len(x.w.Rules)
+	return list
+}
+
+// race pairs the updates whose order can matter.
+func (x *racing) race() Race {
+	race := Race{Keyed: x.keyed}
 	for i, first := range x.updates {
 		for _, second := range x.updates[i:] {
-			if first.effect.raceWith(second.effect) == kind && !p.sameQueue(first.message, second.message) {
-				x.detect(first, second)
+			if !first.effect.commutesWith(second.effect) && !x.source.sameQueue(first.message, second.message) {
+				race.pairs = append(race.pairs, [2]*updates{first, second})
+				race.Messages = append(race.Messages, first.message, second.message)
+				race.Decides = race.Decides || first.effect.decides || second.effect.decides
 			}
 		}
 	}
-	if len(x.w.Rules) == recorded {
-		return nil
-	}
-	return x.w.finish()
+	slices.Sort(race.Messages)
+	race.Messages = slices.Compact(race.Messages)
+	return race
 }
 
-// probing returns a rewriter for a copy of p whose only invariant is a new never relation. Its column is
-// the location of the given relation. The caller must add no inputs.
-func (p *Program) probing(of RelID) *rewriter {
-	w := p.withSameInputs()
-	w.Pre, w.Post = NoRelation, NoRelation
-	w.Never = w.relation(Relation{Name: p.Relations[of].Name + ".probe", Types: p.Relations[of].Types[:1]})
-	return w
-}
-
-// withSameInputs returns a rewriter for a copy of p that keeps the inputs of [Program.WithChoices].
-func (p *Program) withSameInputs() *rewriter {
-	q := *p
-	q.Relations, q.Rules, q.Stable = slices.Clone(p.Relations), slices.Clone(p.Rules), slices.Clone(p.Stable)
-	if p.choicesFor.program == p {
-		q.choicesFor.program = &q
+// Probe fires if the race occurs. The two premises of the violation have the key, followed by a message of the relation
+// that they serve.
+func (race Race) Probe() Probe {
+	return func(x *probing) {
+		helpers := map[*updates]RelID{}
+		for _, pair := range race.pairs {
+			for _, u := range pair {
+				if _, added := helpers[u]; !added {
+					helpers[u] = x.recordUpdates(race.Keyed, u)
+				}
+			}
+			x.forbidRace(race.Keyed, helpers[pair[0]], helpers[pair[1]], pair[0].message == pair[1].message)
+		}
 	}
-	return &rewriter{Program: &q}
 }
 
 func (p *Program) sameQueue(a, b RelID) bool {
@@ -109,10 +131,9 @@ func (p *Program) passesOn(r *Rule) bool {
 // unfolding is a rule that also has the premises of some of the views that it reads.
 type unfolding struct {
 	Rule
-	views  int      // the number of those views
-	via    []uint64 // by premise: a bit for each view through which it came
-	next   int      // the first premise that may still be unfolded
-	opened []int    // the premises that were unfolded
+	views int      // the number of those views
+	via   []uint64 // by premise: a bit for each view through which it came
+	next  int      // the first premise that may still be unfolded
 }
 
 // through adds the premises under which a view derives one of u's premises.
@@ -124,7 +145,7 @@ func (u unfolding) through(premise int, view Rule) unfolding {
 	}
 	r = withDerivation(r, r.Body[premise].Atom, view)
 	added := slices.Repeat([]uint64{u.via[premise] | 1<<u.views}, len(r.Body)-len(u.Body))
-	return unfolding{r, u.views + 1, slices.Concat(u.via, added), premise + 1, append(slices.Clip(u.opened), premise)}
+	return unfolding{r, u.views + 1, slices.Concat(u.via, added), premise + 1}
 }
 
 // neededFor reports whether each unfolded view leads to one of two premises. Otherwise an unfolding with
@@ -134,10 +155,8 @@ func (u unfolding) neededFor(i, j int) bool { return bits.OnesCount64(u.via[i]|u
 // unfold returns a rule, and versions of it that also have the premises of the views that it reads.
 func (x *racing) unfold(r Rule) []unfolding {
 	p := x.source
-	leads := make([]bool, len(p.Relations)) // to a message or to the keyed relation
-	for id := range leads {
-		leads[id] = RelID(id) == x.keyed || p.isMessage(RelID(id))
-	}
+	leads := slices.Clone(x.isMessage) // to a message or to the keyed relation
+	leads[x.keyed] = true
 	isView := func(r *Rule) bool {
 		head := &p.Relations[r.Head.Relation]
 		return p.passesOn(r) && head.For == "" && head.Key == nil && !slices.Contains(p.Persistent, r.Head.Relation)
@@ -196,7 +215,7 @@ func withDerivation(r Rule, a Atom, view Rule) Rule {
 
 // record adds a rule for each message that an update reads, if it also reads the key that it writes.
 func (x *racing) record(u unfolding) {
-	p, r, key := x.source, u.Rule, x.w.Relations[x.keyed].Key
+	p, r, key := x.source, u.Rule, x.source.Relations[x.keyed].Key
 	if !p.passesOn(&r) {
 		return
 	}
@@ -205,7 +224,7 @@ func (x *racing) record(u unfolding) {
 			continue
 		}
 		for i, message := range r.Body {
-			if message.Kind != Positive || message.Atom.At > 0 || !p.isMessage(message.Atom.Relation) || !u.neededFor(i, j) {
+			if message.Kind != Positive || message.Atom.At > 0 || !x.isMessage[message.Atom.Relation] || !u.neededFor(i, j) {
 				continue
 			}
 			update := r
@@ -221,39 +240,48 @@ func (x *racing) record(u unfolding) {
 			for column := range message.Atom.Args {
 				columns = append(columns, update.nameColumn(i, column))
 			}
-			helper := x.updatesBy(message.Atom.Relation, x.effectOf(u, j, message.Atom.Relation))
-			update.Head = headOf(helper, columns, r.Head.Pos)
-			x.w.Rules = append(x.w.Rules, update)
+			update.Head = headOf(NoRelation, columns, r.Head.Pos)
+			alike := x.updatesBy(message.Atom.Relation, x.effectOf(&r, message.Atom.Relation))
+			alike.rules = append(alike.rules, update)
 		}
 	}
 }
 
-func (x *racing) updatesBy(message RelID, e effect) RelID {
+func (x *racing) updatesBy(message RelID, e effect) *updates {
 	for _, u := range x.updates {
 		if u.message == message && u.effect == e {
-			return u.helper
+			return u
 		}
 	}
-	var types []Type
-	for _, column := range x.w.Relations[x.keyed].Key {
-		types = append(types, x.w.Relations[x.keyed].Types[column])
-	}
-	id := x.w.helper(message, "updates", slices.Concat(types, x.w.Relations[message].Types)...)
-	x.updates = append(x.updates, updates{id, message, e})
-	return id
+	u := &updates{message: message, effect: e}
+	x.updates = append(x.updates, u)
+	return u
 }
 
-// detect derives never if two different messages update one key.
-func (x *racing) detect(a, b updates) {
-	first, second := a.helper, b.helper
-	key, one := len(x.w.Relations[x.keyed].Key), x.w.tuple(first)
+// recordUpdates adds the rules of some updates, and returns their head.
+func (x *probing) recordUpdates(keyed RelID, u *updates) RelID {
+	var types []Type
+	for _, column := range x.w.Relations[keyed].Key {
+		types = append(types, x.w.Relations[keyed].Types[column])
+	}
+	helper := x.w.helper(u.message, "updates", slices.Concat(types, x.w.Relations[u.message].Types)...)
+	for _, r := range u.rules {
+		r.Head.Relation = helper
+		x.w.Rules = append(x.w.Rules, r)
+	}
+	return helper
+}
+
+// forbidRace fires if two different messages update one key.
+func (x *probing) forbidRace(keyed, first, second RelID, sameRelation bool) {
+	key, one := len(x.w.Relations[keyed].Key), x.w.tuple(first)
 	other := slices.Clone(one[:key])
 	for column := key; column < x.w.Relations[second].Arity(); column++ {
 		other = append(other, variableTerm(len(one)+column))
 	}
-	race, both := holds(x.w.Never, one[0]), []Literal{holds(first, one...), holds(second, other...)}
-	if a.message != b.message {
-		x.w.add(Deductive, race, both...)
+	both := []Literal{holds(first, one...), holds(second, other...)}
+	if !sameRelation {
+		x.forbid(both...)
 		return
 	}
 	differs := NotEqual
@@ -261,6 +289,6 @@ func (x *racing) detect(a, b updates) {
 		differs = Less // each pair once
 	}
 	for column := key; column < len(one); column++ {
-		x.w.add(Deductive, race, append(slices.Clip(both), compare(one[column], differs, other[column]))...)
+		x.forbid(append(slices.Clip(both), compare(one[column], differs, other[column]))...)
 	}
 }

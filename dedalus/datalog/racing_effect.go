@@ -5,38 +5,18 @@ import "slices"
 // effect classifies an update by the updates with which it gives the same result in every order. The zero value
 // commutes with none.
 type effect struct {
-	improves bool   // see [racing.improves]
 	constant string // the only value that the message can write
 	decides  bool   // the old value also decides another write or a message
 }
 
-// Race is a way in which two updates depend on their order.
-type Race int
-
-const (
-	noRace Race = iota
-	// RacingValues can lose an update, or skip the case in which the value has changed.
-	RacingValues
-	// RacingDecisions improve a max or min column, whose value is the same in every order. Both messages pass their
-	// tests against the old value, as two requests for one vote do. That can cause a violation, which the search reports.
-	RacingDecisions
-)
-
-func (e effect) raceWith(other effect) Race {
-	decides := e.decides || other.decides
-	switch {
-	case e.improves && other.improves && decides:
-		return RacingDecisions
-	case e.improves && other.improves, e.constant != "" && e.constant == other.constant && !decides:
-		return noRace
-	}
-	return RacingValues
+func (e effect) commutesWith(other effect) bool {
+	return e.constant != "" && e.constant == other.constant && !e.decides && !other.decides
 }
 
-// effectOf classifies an update by a message, in which the given premise reads the old value.
-func (x *racing) effectOf(u unfolding, read int, message RelID) effect {
+// effectOf classifies an update by a message.
+func (x *racing) effectOf(update *Rule, message RelID) effect {
 	own, other := x.decidedBy(message)
-	e := effect{improves: x.improves(u, read), constant: x.constantOf(&u.Rule), decides: other}
+	e := effect{constant: x.constantOf(update), decides: other}
 	// The second message would see the write of the first, so a rule with another value could undo it.
 	if slices.ContainsFunc(own, func(r *Rule) bool { return x.constantOf(r) != e.constant }) {
 		e.constant = ""

@@ -75,33 +75,22 @@ func (t Term) contains(part Term) bool {
 	return t.same(part) || (t.Kind == Expression && (t.Left.contains(part) || t.Right.contains(part)))
 }
 
-// WithNegativeRemainders returns a program whose only invariant is violated if a clause computes a negative
-// remainder while its other premises hold. The premise of such a violation has 0, the dividend and the
-// divisor.
-func (p *Program) WithNegativeRemainders(clause Position) *Program {
-	w, found := p.detecting("negative.remainder", Integer, Integer, Integer)
-	for _, r := range p.Rules {
-		if r.Pos != clause {
-			continue
-		}
-		for _, t := range r.remainders() {
-			if probe, ok := r.negativeRemainder(t, found); ok {
-				w.Rules = append(w.Rules, probe)
+// NegativeRemainder fires if a clause computes a negative remainder while its other premises hold. The premise of the
+// violation has 0, the dividend and the divisor.
+func (p *Program) NegativeRemainder(clause Position) Probe {
+	return func(x *probing) {
+		found := x.detector("negative.remainder", Integer, Integer, Integer)
+		for _, r := range p.Rules {
+			if r.Pos != clause {
+				continue
+			}
+			for _, t := range r.remainders() {
+				if probe, ok := r.negativeRemainder(t, found); ok {
+					x.w.Rules = append(x.w.Rules, probe)
+				}
 			}
 		}
 	}
-	return w.finish()
-}
-
-// detecting returns a rewriter for a copy of p whose only invariant is that a new relation stays empty. That
-// is no helper, because its columns are not those of another relation.
-func (p *Program) detecting(name string, types ...Type) (w *rewriter, found RelID) {
-	w = p.withSameInputs()
-	found = w.relation(Relation{Name: name, Types: types})
-	w.Pre, w.Post, w.Never = NoRelation, NoRelation, w.relation(Relation{Name: name + ".probe", Types: types[:1]})
-	x := w.tuple(found)
-	w.add(Deductive, holds(w.Never, x[0]), holds(found, x...))
-	return w, found
 }
 
 // negativeRemainder returns a rule that records the operands of a remainder if it is negative. As with an

@@ -23,7 +23,8 @@ func (p *Program) WithRestarts(t Timer) (_ *Program, changing []int) {
 		return nil, nil
 	}
 	w := p.probing(t.Armed)
-	w.forbidRenewal(t.Armed, steady)
+	replaced := w.replacement(t.Armed, steady)
+	w.add(Deductive, holds(w.Never, replaced[0].Atom.Args[0]), replaced...)
 	return w.finish(), changing
 }
 

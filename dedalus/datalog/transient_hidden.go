@@ -5,22 +5,22 @@ import "slices"
 // A transient declaration times single tuples. This file finds the ways in which a tuple can end although
 // the wait that it stands for goes on.
 
-// WithRenewals returns a program whose only invariant is violated if a tuple of a transient
-// relation replaces one that differs only in changing columns, such as an attempt number. The old and the new
-// tuple are the first premises of the violation. It also returns the other columns. The program is nil if no
-// column changes. With fromEFF, earlier replacements do not count.
-func (p *Program) WithRenewals(t Transient, fromEFF bool) (_ *Program, steady []int) {
-	steady = p.steadyColumns(t.Relation)
-	if len(steady) == p.Relations[t.Relation].Arity() {
+// Renewal fires if a tuple of a transient relation replaces one that differs only in changing columns, such as an
+// attempt number. The old and the new tuple are the first premises of the violation. It also returns the other columns.
+// The probe is nil if no column changes. With fromEFF, earlier replacements do not count.
+func (p *Program) Renewal(t Transient, fromEFF bool) (_ Probe, steady []int) {
+	id := t.Relation
+	steady = p.steadyColumns(id)
+	if len(steady) == p.Relations[id].Arity() {
 		return nil, nil
 	}
-	w := p.probing(t.Relation)
-	if fromEFF {
-		w.forbidRenewal(t.Relation, steady, holds(w.rewritten.calm, nowhere))
-	} else {
-		w.forbidRenewal(t.Relation, steady)
-	}
-	return w.finish(), steady
+	return func(x *probing) {
+		replaced := x.w.replacement(id, steady)
+		if fromEFF {
+			replaced = append(replaced, holds(x.w.rewritten.calm, nowhere))
+		}
+		x.forbid(replaced...)
+	}, steady
 }
 
 // WithLongWaits returns a program whose only invariant is violated if a wait holds in every round from one
@@ -42,14 +42,6 @@ func (p *Program) WithLongWaits(t Transient, from, until int) *Program {
 		w.add(Deductive, violation, w.unexempt(w.olderThan(wait, t.Within))...)
 	}
 	return w.finish()
-}
-
-// WithTransientWaits returns a program whose only invariant is that the waits of a relation are transient.
-func (p *Program) WithTransientWaits(t Transient) *Program {
-	w := p.WithoutTransients().withSameInputs()
-	w.Pre, w.Post, w.Never = NoRelation, NoRelation, NoRelation
-	t.Relation = w.waits(p, t.Relation)
-	return w.finish().WithTransients([]Transient{t})
 }
 
 // waits adds a view of one of p's relations without its changing columns.
@@ -78,16 +70,13 @@ func (p *Program) steadyColumns(id RelID) (steady []int) {
 	return steady
 }
 
-// forbidRenewal adds the invariant that, under the given conditions, no tuple of a relation replaces one
-// that has the same steady columns.
-func (w *rewriter) forbidRenewal(id RelID, steady []int, conditions ...Literal) {
+// replacement returns the premises under which a tuple of a relation replaces one that has the same steady columns. The
+// first two are the old and the new tuple.
+func (w *rewriter) replacement(id RelID, steady []int) []Literal {
 	before := w.observer(id, LastedHelper)
 	old, renewed := w.pair(id, steady)
 	w.add(Inductive, holds(before, old...), holds(id, old...))
-	replaced := []Literal{
-		holds(before, old...), holds(id, renewed...), not(holds(id, old...)), not(holds(before, renewed...)),
-	}
-	w.add(Deductive, holds(w.Never, old[0]), append(replaced, conditions...)...)
+	return []Literal{holds(before, old...), holds(id, renewed...), not(holds(id, old...)), not(holds(before, renewed...))}
 }
 
 // changes reports whether a column is a clock, an aggregate, a stored value that is computed from the

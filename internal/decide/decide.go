@@ -130,6 +130,7 @@ func (c *conclusion) answer(effort int) *Answer {
 	a.graded = known.evidence
 	a.onlySampled = !c.turns.plan.has(wholeDeepening)
 	if a.Verdict != nil {
+		a.Verdict.Work = a.spent
 		a.qualify()
 	}
 	if c.sampledOnly {

@@ -2,11 +2,8 @@ package decide
 
 import (
 	"cmp"
-	"context"
-	"errors"
 
 	"molly/internal/base/meter"
-	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -42,34 +39,22 @@ func (a *Answer) Bounded() Problem {
 	return p
 }
 
-// doubtsPerProof is the multiple of its own work that a proof without a limit allows for its doubts.
-const doubtsPerProof = 4
-
-// LimitDoubts limits the search for the doubts of an answer like the search that has found it.
-func (a *Answer) LimitDoubts(ctx context.Context) (context.Context, context.CancelFunc) {
-	left := (&budget{effort: workOf(a.Effort), spent: a.spent}).left()
-	switch {
-	case !a.Asked.IsOpen(), a.Attempt != nil && a.Attempt.Options.SearchLonger:
-		return context.WithCancel(ctx)
-	case a.Attempt != nil:
-		return meter.WithLimit(ctx, max(workOf(a.Effort), doubtsPerProof*a.spent))
-	case a.Verdict != nil && a.Verdict.Unproved:
-		return meter.WithLimit(ctx, min(WarningsWork(a.Effort), left))
+// MistakesWork returns the work for the search for mistakes such as races, which is that of the answer itself or one unit.
+func (a *Answer) MistakesWork() meter.Work {
+	if a.Verdict != nil {
+		return max(a.Verdict.Work, meter.Second)
 	}
-	return meter.WithLimit(ctx, max(left, WarningsWork(a.Effort)))
+	return max(a.spent, meter.Second)
 }
 
 // DeadRulesWork returns the work of the proof, and whether the caller shows the rules that it never fires.
 func (a *Answer) DeadRulesWork() (proof meter.Work, shown bool) { return a.proofWork, a.seeksDeadRules }
 
-// Remedy advises how to get past the limit that has ended the search for the doubts of an answer.
-func (a *Answer) Remedy(limit error) string {
-	_, unsupported := errors.AsType[*prove.UnsupportedError](limit)
-	switch {
-	case unsupported || errors.As(limit, new(*obstacle.Obstacle)) || fatal(limit):
-		return "verify under given bounds"
-	case a.Attempt != nil && errors.Is(limit, meter.ErrExhausted):
-		return "set --timeout"
+// LimitToAsked keeps the claims of an answer from stating that its proof covers more than the requested failure model.
+func (a *Answer) LimitToAsked(proof *prove.Result) {
+	proof.OnlyAsAsked = true
+	for _, t := range a.Theorems {
+		t.Proof.OnlyAsAsked = true
+		a.Asked.state(t)
 	}
-	return Remedy(limit, cmp.Or(a.Effort, DefaultEffort))
 }

@@ -36,7 +36,7 @@ func (d *deepening) probe(ctx context.Context, spec failure.Spec, minimal bool) 
 	o.Earliest = true
 	o.Properties = !d.problem.onlyViolations
 	if d.known.narrowed == earlyInputs {
-		o.Spec.Inputs = inputsUntil(p, max(d.horizon, d.problem.named))
+		o.Spec.Inputs = InputsUntil(p, max(d.horizon, d.problem.named))
 	}
 	w, err := verify.NewSearchWorld(ctx, p, o)
 	if err != nil {
@@ -94,8 +94,8 @@ func (d *deepening) bind(ctx context.Context, spec failure.Spec) (*datalog.Progr
 	return p, o, nil
 }
 
-// inputsUntil returns the inputs of a program without the later times of its may clauses.
-func inputsUntil(p *datalog.Program, last int) *failure.Inputs {
+// InputsUntil returns the inputs of a program without the later times of its may clauses.
+func InputsUntil(p *datalog.Program, last int) *failure.Inputs {
 	list := slices.Clone(p.Choices().List())
 	for i, in := range p.Inputs {
 		if c := p.Relations[in.Relation].Choice; c == nil || c.Optional {

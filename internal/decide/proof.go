@@ -38,7 +38,7 @@ func SeededBy(o prove.Options, smaller *prove.Result) prove.Options {
 func (s *prover) run(ctx context.Context, attempt *portfolio.Attempt) {
 	p := s.problem
 	// A proof without a recovery time says nothing about a given EOT.
-	o := prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe, Attempt: attempt}
+	o := prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Caps: p.caps, Progress: s.observe, Attempt: attempt}
 	var work meter.Work
 	whole, _ := s.known.attemptProof(meter.Counting(ctx, &work), p.Program, SeededBy(o, s.smaller)) // it records a fatal error
 	r := whole

@@ -6,6 +6,7 @@ import (
 	"testing/fstest"
 
 	"molly/dedalus"
+	"molly/internal/lint"
 )
 
 // Each harmless warning has a twin that an ordinary slip can cause.
@@ -18,18 +19,29 @@ func TestOnlyAPossibleSlipIsADoubt(t *testing.T) {
 	const timer = `left(N, K - 1)@next :- start(N, K); left(N, K - 1)@next :- left(N, K), K > 1, notin cancel(N);
 		fired(N, 1) :- left(N, 1);`
 	const timed = `include "timer.ded"; start("a", 2)@1; never("late", "x") :- fired(_, 2);`
+	const configured = `peer("a", "b")@1; peer(N, M)@next :- peer(N, M);`
+	const early = `early(N) :- boot(N), notin got(_, _, _); early(N)@next :- early(N);`
 	loader := dedalus.Loader{Library: fstest.MapFS{"timer.ded": {Data: []byte(timer)}}}
 	for _, test := range []struct {
 		code, text string
 		want       dedalus.Class
 	}{
 		{"single-use", `never("y", X) :- got(_, X, Colour), notin say("a", X, _);`, dedalus.Harmless},
-		{"single-use", `never("y", X) :- got(_, X, Colour), X != "red";`, dedalus.Doubt},
-		{"single-use", `never("y", X) :- got(_, X, _), got(_, Y, _);`, dedalus.Doubt},
-		{"single-use", `seen(N, X) :- got(N, X, Colour); never("y", X) :- seen(_, X), X == "y";`, dedalus.Doubt},
+		{"single-use", `seen(N, X) :- got(N, X, Colour); never("y", X) :- seen(_, X), X == "y";`, dedalus.Harmless},
+		{"single-use", `never("y", X) :- got(_, X, _), got(_, Y, _);`, dedalus.Doubt}, // X is usual in that column
+		{"single-use", `never("y", X) :- got(_, X, Colour), say(_, X, Color);`, dedalus.Doubt},
+		{"single-use", `never("y", X) :- got(_, X, Red);`, dedalus.Doubt},
+		{"several-places", configured + `got(N, X, C)@next :- got(N, X, C), peer(_, N);`, dedalus.Harmless},
+		{"several-places", configured + `got(N, X, C)@next :- got(N, X, C), peer(M, N), M != N;`, dedalus.Doubt},
+		{"several-places", `got(N, X, C)@next :- got(N, X, C), say(_, X, C);`, dedalus.Doubt},
+		{"remote-read", early + `never("y", X) :- got(N, X, _), notin early(N);`, dedalus.Harmless},
+		{"remote-read", early + `never("y", "x") :- early(N), early(M), N != M;`, dedalus.Doubt},
+		{"remote-read", early + `got("a", X, C)@async :- got(N, X, C), notin early(N);`, dedalus.Doubt},
 		{"unread", `total(N, 1, 2, 3) :- got(N, _, _);`, dedalus.Harmless},
 		{"unread", `have(N, X, C) :- say(N, X, C);`, dedalus.Doubt},
-		{"unread", `total("b", 1, 2, 3)@async :- say(_N, _, _);`, dedalus.Doubt},
+		{"unread", `receipt("a", X, C)@async :- got(_N, X, C);`, dedalus.Harmless},
+		{"unread", `gto("a", X, C)@async :- got(_N, X, C);`, dedalus.Doubt},
+		{"unread", `total(N, 1, 2, 3)@next :- got(N, _, _);`, dedalus.Doubt},
 		{"undefined", timed, dedalus.Harmless},
 		{"undefined", timed + `stop("a")@2;`, dedalus.Doubt},
 		{"undefined", timer + `start("a", 2)@1; never("late", "x") :- fired(_, 2);`, dedalus.Doubt},
@@ -77,17 +89,17 @@ func TestWaitsThatARestartDoesNotHide(t *testing.T) {
 	})
 }
 
-func TestRenewalsOfAMaximumDoNotRace(t *testing.T) {
-	const frame = `// molly: eot=5 eff=0 nodes=a,b,s
-		persistent until(N, max<T>) default 6;
-		go("a", 8)@1; go("b", 9)@1;  renew("s", X)@async :- go(_C, X);
-		never("long") :- until(_, U), U > 20;
-		until(N, X)@next :- renew(N, X), until(N, U), now(N, T), `
-	checkCode(t, "racing-updates", frame, map[string]string{
-		`T < U;`:     "",
-		`U - T > 1;`: "",
-		`U < T + 6;`: "until",
-		`U != T;`:    "until",
+// The rule for incarnation has no effect only while the constant switches off the first rule for claims.
+func TestAConstantCanSwitchOffTheEffectOfARule(t *testing.T) {
+	const frame = `// molly: eot=4 eff=0 nodes=t
+		persistent incarnation(T, max<I>) default 0;  accused("t", 0)@2;
+		claims(T, I) :- incarnation(T, I);  newest(T, max<I>) :- claims(T, I);
+		incarnation(T, I)@next :- newest(T, I);
+		never("high") :- incarnation(_, I), accused(_, J), I > J + 1;
+		`
+	checkCode(t, "no-effect", frame, map[string]string{
+		`const Flaw = 1; claims(T, I + 1) :- accused(T, I), Flaw != 1;`: "",
+		``: "this rule has no effect",
 	})
 }
 
@@ -101,4 +113,19 @@ func TestDeletionsThatRemoveNothing(t *testing.T) {
 		`delete lock(N, 1)@next :- free(N);`: "",
 		`delete lock(N, _)@next :- free(N);`: "",
 	})
+}
+
+func TestADeletionNeedNotFindAnything(t *testing.T) {
+	const frame = `// molly: eot=7 eff=0 nodes=b,w
+		persistent scratch, started;  start("w")@async :- boot("b");
+		started(W)@next, ready("b")@async :- start(W);  task("w", 1)@async :- ready(_B);
+		scratch(W, X)@next :- task(W, X);  never("early") :- scratch(W, _), notin started(W);
+		`
+	const clears = `delete scratch(W, _)@next :- start(W);`
+	checkCode(t, "dropped", frame, map[string]string{clears: "", `started(W)@next :- start(W), scratch(W, _);`: "start"})
+	p, _ := dedalus.Loader{}.ParseString("spec.ded", frame+clears)
+	found, err := lint.Program(t.Context(), p)
+	if i := slices.IndexFunc(found, func(d dedalus.Diagnostic) bool { return d.Class() == dedalus.Doubt }); i >= 0 || err != nil {
+		t.Errorf("clearing an empty relation has the findings %v, %v", found, err)
+	}
 }

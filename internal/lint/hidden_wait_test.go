@@ -23,6 +23,8 @@ go("c")@1; req("s", 1)@async :- go(_);
 		twoRequests + `transient w within 2;`: `w("c", 2) replaces w("c", 1)`,
 		// A sequence can take several times as long as the run.
 		`w("c", 0)@1; w(C, I + 1)@next :- w(C, I), I < 40; transient w;`: "",
+		// Steady inputs keep a sequence going, but it ends with them.
+		`may more("c")@1..; w("c", 0)@1; w(C, 1 - I)@next :- w(C, I), more(C); transient w;`: "",
 		// A harmless replacement does not mask an endless retry, even one that begins after EFF.
 		twoRequests + `w("c", 3)@6; w(C, 7 - I)@next :- w(C, I), I > 2; transient w;`: "replaces",
 		// Only a loss makes this wait endless.

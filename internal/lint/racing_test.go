@@ -69,16 +69,31 @@ never(S) :- m(S, 9);
 		count + `queue m;`:          "one queue: `queue m, o;`",
 		count + `queue m, o;`:       "",
 
+		// A race on a max or min column that decides nothing else is reported only with a violation.
 		raise: "",
-		largest + `up(S, U) :- m(S, U), n(S, T), T <= U; n(S, T)@next :- up(S, T);`:                           "",
-		largest + `old(S, T) :- n(S, T); n(S, T + 1)@next :- m(S, T), old(S, U), U != T + 1;`:                 "",
-		`persistent n(S, min<T>) default 9; n(S, T)@next :- m(S, T), n(S, U), T < U;`:                         "",
-		`persistent n(S, max<T, I>) default (0, 0); n(S, T, T)@next :- m(S, T), n(S, U, J), (T, T) > (U, J);`: "",
-
-		largest + `n(S, U + T)@next :- m(S, T), n(S, U);`:                        race,
-		largest + `n(S, T)@next :- m(S, T), n(S, 0);`:                            race,
-		largest + `n(S, T)@next :- m(S, T), n(S, U), U < 1;`:                     race,
-		largest + `n(S, T)@next, vote("a", T)@async :- m(S, T), n(S, U), T > U;`: race,
-		raise + `n(S, U + 1)@next :- o(S), n(S, U);`:                             race,
+		largest + `n(S, T + 1)@next :- m(S, T), n(S, U), T >= U;`:                     "",
+		largest + `n(S, T)@next :- m(S, T), n(S, U), T - U > 0;`:                      "",
+		`persistent n(S, min<T>) default 9; n(S, T)@next :- m(S, T), n(S, U), T < U;`: "",
+		largest + `n(S, U + T)@next :- m(S, T), n(S, U);`:                             "",
+		largest + `n(S, U + T)@next :- m(S, T), n(S, U); never(S) :- n(S, 3);`:        `can give never("s") at time 4 without faults`,
+		raise + `n(S, U + 1)@next :- o(S), n(S, U); never(S) :- n(S, 3); queue m;`:    "one queue: `queue m, o;`",
+		largest + `n(S, T)@next, vote("a", T)@async :- m(S, T), n(S, U), T > U;`:      race,
 	})
+}
+
+// A comment ignores only the races and conflicts in which its rule takes part.
+func TestACommentOnOneWriterLeavesTheOthers(t *testing.T) {
+	const frame = `// molly: eot=6 eff=0 nodes=a,b,s
+persistent n(S, K) key(S) default 0;
+go("a", 1)@1; go("b", 2)@1; add("s", K)@async :- go(_C, K); reset("s")@async :- go("a", _);
+never(S) :- n(S, 9), reset(S), add(S, _);
+`
+	for code, writers := range map[string][2]string{
+		"racing-updates": {`n(S, 0)@next :- reset(S), n(S, K), K < 5;`, `n(S, K + 1)@next :- add(S, _), n(S, K);`},
+		"key-conflict":   {`n(S, 0)@next :- reset(S);`, `n(S, K)@next :- add(S, K);`},
+	} {
+		commented := "// lint:ignore " + code + " it is intended\n" + writers[0] + "\n" + writers[1]
+		checkCode(t, code, frame, map[string]string{commented: `n("s", `, commented + "queue add;": ""})
+		checkCode(t, "unused-ignore", frame, map[string]string{commented: "", commented + "queue add, reset;": "unused"})
+	}
 }

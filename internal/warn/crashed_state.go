@@ -18,7 +18,7 @@ func (c *checker) crashedState() error {
 	}
 	crashes := func(node string) bool { return slices.Contains(c.Nodes, node) && c.Spec.Crashable.Has(node) }
 	p, premises := c.probed.WithSurvivorsOnly(c.Nodes, crashes)
-	isOpen := func(x datalog.Premise) bool { return !c.settled("crashed-state", x.Atom.Pos) }
+	isOpen := func(x datalog.Premise) bool { return !c.settled(codeCrashedState, x.Atom.Pos) }
 	if p == nil || !slices.ContainsFunc(premises, isOpen) {
 		return nil
 	}
@@ -32,7 +32,7 @@ func (c *checker) crashedState() error {
 	}
 	blamed := premiseAtCrashedNode(found.Run, premises)
 	c.add(verify.Warning{
-		Code: "crashed-state", Pos: blamed.Atom.Pos,
+		Code: codeCrashedState, Pos: blamed.Atom.Pos,
 		Text: fmt.Sprintf("%s holds only through the state of a crashed node under %v",
 			datalog.FormatTuple("post", found.Violated[0].Args), found.Scenario),
 		Hint: fmt.Sprintf("a crashed node keeps its tuples; to exclude them, write `%s`; "+

@@ -28,7 +28,7 @@ func TestAProofNamesItsDeadRules(t *testing.T) {
 		never("two owners") :- owner(N), owner(M), N != M;`
 	o := verify.Options{Spec: failure.Spec{NoLoss: true}, Nodes: []string{"x", "y"}}
 	var lines []int
-	for _, r := range Search(t.Context(), provedRuns(parse(t, standby), o), meter.Second).DeadRules {
+	for _, r := range Search(t.Context(), provedRuns(parse(t, standby), o), oneUnit).DeadRules {
 		lines = append(lines, r.Pos.Line)
 	}
 	slices.Sort(lines)

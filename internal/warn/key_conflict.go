@@ -12,45 +12,61 @@ import (
 	"molly/verify"
 )
 
-// keyConflicts warns about each keyed relation that has two values for one key in some run.
-func (c *checker) keyConflicts() error {
+// keyConflicts suspects each keyed relation that may have two values for one key. A comment on a rule ignores only the
+// conflicts in which that rule takes part.
+func (c *checker) keyConflicts() (list []suspect) {
 	for _, keyed := range c.probed.DoubtfulKeys() {
-		excluded := c.Proof != nil && slices.Contains(c.Proof.UniqueKeys, keyed)
-		if excluded || c.settled("key-conflict", c.writersOf(keyed)...) {
+		if c.Proof != nil && slices.Contains(c.Proof.UniqueKeys, keyed) {
 			continue
 		}
-		found, err := c.find(c.probed.WithKeyConflict(keyed, nil))
-		if err != nil {
-			return err
-		} else if found == nil {
-			continue
+		all := c.probed.Writers(keyed)
+		writers := slices.DeleteFunc(slices.Clone(all), func(r *datalog.Rule) bool { return c.ignores(codeKeyConflict, r.Pos) })
+		probe := datalog.KeyConflict(keyed)
+		if len(writers) < len(all) {
+			list = append(list, c.justifyingComments(codeKeyConflict, keyed, probe)...)
+			probe = datalog.KeyConflictAmong(keyed, writers)
 		}
-		search := c.find
-		if c.Proof != nil { // a proof for each writer would take too long
-			search = func(probe *datalog.Program) (*sighting, error) {
-				run, err := c.replay(probe.WithoutTransients(), found.run.Spec, found.run.Scenario)
-				if err != nil {
-					return nil, err
-				}
-				return firstSighting(run.Run), nil
-			}
+		if len(writers) == 0 && (len(all) > 0 || c.settled(codeKeyConflict, c.probed.Defined(keyed))) {
+			continue // without writers, the warning is about facts, and at the declaration
 		}
-		w, others := keyConflict(c.probed, keyed, found, search)
-		for _, at := range others {
-			w.Notes = append(w.Notes, dedalus.Note{Pos: at, Text: "this rule also writes a conflicting value", Line: c.Source.Line(at)})
-		}
-		c.add(w)
-	}
-	return nil
-}
-
-// writersOf returns the positions at which a warning about the writes to a keyed relation can be.
-func (c *checker) writersOf(keyed datalog.RelID) []datalog.Position {
-	list := []datalog.Position{c.probed.Defined(keyed)}
-	for _, r := range c.probed.Writers(keyed) {
-		list = append(list, r.Pos)
+		list = append(list, suspect{codeKeyConflict, probe, func(found *sighting) error {
+			c.reportKeyConflict(keyed, writers, found)
+			return nil
+		}})
 	}
 	return list
+}
+
+func (c *checker) reportKeyConflict(keyed datalog.RelID, writers []*datalog.Rule, found *sighting) {
+	replay := func(probe *datalog.Program) (*sighting, error) {
+		if c.Proof != nil {
+			probe = probe.WithoutTransients()
+		}
+		run, err := c.replay(probe, found.run.Spec, found.run.Scenario)
+		if err != nil {
+			return nil, err
+		}
+		return firstSighting(run.Run), nil
+	}
+	w, others := keyConflict(c.probed, keyed, writers, found, replay)
+	for _, at := range others {
+		w.Notes = append(w.Notes, dedalus.Note{Pos: at, Text: "this rule also writes a conflicting value", Line: c.Source.Line(at)})
+	}
+	c.add(w)
+}
+
+// justifyingComments returns, for lint, the suspect whose conviction shows that the comments on the writers of a relation
+// are in use.
+func (c *checker) justifyingComments(code string, keyed datalog.RelID, probe datalog.Probe) []suspect {
+	if !c.lint {
+		return nil
+	}
+	return []suspect{{code, probe, func(*sighting) error {
+		for _, r := range c.probed.Writers(keyed) {
+			c.tolerated = append(c.tolerated, verify.Warning{Code: code, Pos: r.Pos})
+		}
+		return nil
+	}}}
 }
 
 // KeyConflictsIn returns the conflicts of keys in one run. A counterexample with such a
@@ -61,8 +77,8 @@ func KeyConflictsIn(ctx context.Context, run *eval.Run) (list []verify.Warning) 
 		if ctx.Err() != nil || !repeatsKey(run, keyed) {
 			continue
 		}
-		if found, _ := replay(run.Program().WithKeyConflict(keyed, nil)); found != nil { // the run stands without the warning
-			w, _ := keyConflict(run.Program(), keyed, found, replay)
+		if found, _ := replay(run.Program().WithProbes(datalog.KeyConflict(keyed))); found != nil { // the run stands without the warning
+			w, _ := keyConflict(run.Program(), keyed, run.Program().Writers(keyed), found, replay)
 			list = append(list, w)
 		}
 	}
@@ -89,22 +105,22 @@ func repeatsKey(run *eval.Run, id datalog.RelID) bool {
 	return false
 }
 
-// keyConflict returns the warning about a conflict. It is at the first rule that a search shows to write such a
-// value, and others has the positions of the further ones.
+// keyConflict returns the warning about a conflict. It is at the first of some rules that writes such a value in
+// a replay, and others has the positions of the further ones.
 func keyConflict(
-	p *datalog.Program, keyed datalog.RelID, found *sighting, search func(*datalog.Program) (*sighting, error),
+	p *datalog.Program, keyed datalog.RelID, rules []*datalog.Rule, found *sighting, replay func(*datalog.Program) (*sighting, error),
 ) (w verify.Warning, others []datalog.Position) {
 	name := p.Relations[keyed].Name
 	w = verify.Warning{
-		Code: "key-conflict", Pos: p.Defined(keyed), Width: utf8.RuneCountInString(name),
+		Code: codeKeyConflict, Pos: p.Defined(keyed), Width: utf8.RuneCountInString(name),
 		Hint: "select one value with choose<X>, min<X> or max<X>",
 		Text: fmt.Sprintf("%s can get several values for one key in the same round, and keeps them all: %s and %s %s",
 			name, found.tuple(0), found.tuple(1), found.when()),
 	}
 	var writers []datalog.Position
 	var messages []string
-	for _, writer := range p.Writers(keyed) {
-		if found, _ := search(p.WithKeyConflict(keyed, writer)); found != nil { // the warning stands without it
+	for _, writer := range rules {
+		if found, _ := replay(p.WithProbes(datalog.KeyConflictBy(keyed, writer))); found != nil { // the warning stands without it
 			writers = slices.Compact(append(writers, writer.Pos))
 			messages = append(messages, p.UnqueuedMessages(writer)...)
 		}

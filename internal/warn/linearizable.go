@@ -47,26 +47,22 @@ func (c *checker) missingReturns() error {
 	return nil
 }
 
-// reusedIDs warns about a call that has the ID of an operation that has returned. The monitor takes it for a
-// retransmission.
-func (c *checker) reusedIDs() error {
+// reusedIDs suspects that a call has the ID of an operation that has returned. The monitor takes it for a retransmission.
+func (c *checker) reusedIDs() (list []suspect) {
 	for _, l := range c.probed.Linearizables {
-		if c.settled("history", l.Pos) {
+		if c.settled(codeHistory, l.Pos) {
 			continue
 		}
-		found, err := c.find(c.probed.WithReusedIDs(&l))
-		if err != nil {
-			return err
-		}
-		if found != nil {
+		list = append(list, suspect{codeHistory, datalog.ReusedID(&l), func(found *sighting) error {
 			c.add(verify.Warning{
-				Code: "history", Pos: l.Pos,
+				Code: codeHistory, Pos: l.Pos,
 				Text: fmt.Sprintf("%s is called again after its return, %s; that call is not checked", found.tuple(0), found.when()),
 				Hint: "give each operation of a client its own ID",
 			})
-		}
+			return nil
+		}})
 	}
-	return nil
+	return list
 }
 
 // LateCalls warns if a pause separates a request from the call that stands for it. The history then dates the
@@ -77,7 +73,7 @@ func LateCalls(run *eval.Run) (list []verify.Warning) {
 		for _, m := range run.Messages() {
 			if call, found := unrecordedCall(run, &l, m.From, m.Sent+1); found {
 				list = append(list, verify.Warning{
-					Code: "history", Pos: l.Pos,
+					Code: codeHistory, Pos: l.Pos,
 					Text: fmt.Sprintf("%s sends a message at time %d, but under %v its call %s counts only after the pause",
 						m.From.Text(), m.Sent, run.Scenario, datalog.FormatTuple(p.SourceName(l.Call), call)),
 					Hint: "derive the call in the round of its request, without @next",

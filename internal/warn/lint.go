@@ -2,11 +2,15 @@ package warn
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"molly/dedalus"
+	"molly/internal/base/meter"
 	"molly/verify"
 )
+
+const unlimited = meter.Work(math.MaxInt64 / 2)
 
 // Expected is the problem of one of a file's expectations.
 type Expected struct {
@@ -35,15 +39,13 @@ func Lint(ctx context.Context, p *dedalus.Program, s dedalus.Setting, expected [
 		return nil, nil, err
 	}
 	c.found = facts.Warnings
-	all := slices.Concat(checks, []check{
-		{search: (*checker).expiredPostconditions},
-		{search: func(c *checker) error { return c.vacuity(facts) }},
-		{search: (*checker).uncompared},
-	})
-	for _, k := range all {
-		if err = k.search(c); err != nil {
+	_, err = c.mistakes(unlimited)
+	vacuity := func(c *checker) error { return c.vacuity(facts) }
+	for _, check := range append(slices.Clip(exhaustiveChecks), (*checker).expiredPostconditions, vacuity, (*checker).uncompared) {
+		if err != nil {
 			break
 		}
+		err = check(c)
 	}
 	return c.found, c.tolerated, err
 }

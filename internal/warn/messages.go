@@ -11,24 +11,26 @@ import (
 
 // A bounded search reports misdirected messages and silent nodes itself. These are the same checks for a proof.
 
-// misdirected warns about a message whose sender or receiver is no node.
-func (c *checker) misdirected() error {
+// misdirected suspects each rule whose sender or receiver may be no node.
+func (c *checker) misdirected() (list []suspect) {
 	if c.Proof == nil {
 		return nil
 	}
-	suspects := slices.DeleteFunc(c.Program.MayMisdirect(c.Nodes), func(r *datalog.Rule) bool { return c.settled("no-node", r.Pos) })
-	for len(suspects) > 0 {
-		found, err := c.find(c.Program.WithMisdirected(suspects, c.Nodes))
-		if found == nil {
-			return err
+	for _, r := range c.Program.MayMisdirect(c.Nodes) {
+		if c.settled(codeNoNode, r.Pos) {
+			continue
 		}
-		rule := found.run.Program().Rule(found.derivation(found.premises[0]).Rule)
-		isSent := func(r *datalog.Rule) bool { return r.Pos == rule.Pos }
-		sent, ends := suspects[slices.IndexFunc(suspects, isSent)], found.run.Args(found.premises[0])
-		c.add(verify.Misdirected(c.Program, eval.Misdirected{Rule: sent.ID, From: ends[1], To: ends[2]}))
-		suspects = slices.DeleteFunc(suspects, isSent)
+		list = append(list, suspect{codeNoNode, datalog.Misdirected(r, c.Nodes), func(found *sighting) error {
+			ends := found.run.Args(found.premises[0])
+			w := verify.Misdirected(c.Program, eval.Misdirected{Rule: r.ID, From: ends[1], To: ends[2]})
+			isKnown := func(k verify.Warning) bool { return k.Code == w.Code && k.Pos == w.Pos } // a clause can have several rules
+			if !slices.ContainsFunc(c.found, isKnown) {
+				c.add(w)
+			}
+			return nil
+		}})
 	}
-	return nil
+	return list
 }
 
 // silentNodes warns about each node that neither sends nor receives in any run.

@@ -1,39 +1,94 @@
 package warn
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/eval"
+	"molly/internal/base/meter"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
-// racingUpdates warns about each keyed relation that two messages can update in one round, although both read the
-// same old value.
-func (c *checker) racingUpdates() error {
-	kinds := []datalog.Race{datalog.RacingValues}
-	if c.lint {
-		kinds = append(kinds, datalog.RacingDecisions)
+// racingUpdates suspects each keyed relation that two messages may update in one round, although both read the same old
+// value. A comment on a rule ignores only the races in which that rule takes part.
+func (c *checker) racingUpdates() (list []suspect) {
+	ignored := func(r *datalog.Rule) bool { return c.ignores(codeRace, r.Pos) }
+	for _, race := range c.probed.Races(ignored) {
+		switch keepsExtreme := c.probed.Relations[race.Keyed].Extreme != datalog.NoAggregate; {
+		case keepsExtreme && (c.lint || c.queueAddsRuns()):
+			list = append(list, suspect{codeRace, race.Probe(), func(found *sighting) error { return c.judgeOrder(race, found) }})
+		case !keepsExtreme && !c.excluded(codeRace):
+			list = append(list, suspect{codeRace, race.Probe(), func(found *sighting) error {
+				c.add(racingWarning(found, race.Keyed))
+				return nil
+			}})
+		}
 	}
-	for id := range datalog.RelID(len(c.probed.Relations)) {
-		for _, kind := range kinds {
-			probe := c.probed.WithRacingUpdates(id, kind)
-			if probe == nil || c.settled("racing-updates", c.writersOf(id)...) {
-				continue
-			}
-			found, err := c.find(probe)
-			if err != nil {
-				return err
-			}
-			if found != nil {
-				c.addUnless(kind == datalog.RacingDecisions, racingWarning(found, id))
-				break
+	if c.lint {
+		for _, race := range c.probed.Races(nil) {
+			if slices.ContainsFunc(c.probed.Writers(race.Keyed), ignored) {
+				list = append(list, c.justifyingComments(codeRace, race.Keyed, race.Probe())...)
 			}
 		}
 	}
+	return list
+}
+
+// queueAddsRuns reports whether a queue could reveal a violation of never. It cannot if a proof covers every order of the
+// messages.
+func (c *checker) queueAddsRuns() bool {
+	anyOrder := c.Proof != nil && ((c.Spec.Async && c.Spec.MaxFaults == 0) || c.Proof.Extent(c.Program).AnyNetwork)
+	return !anyOrder && decide.NeverNames(c.Program) != nil
+}
+
+// judgeOrder judges a race on a max or min column. Most are intended, because the better value wins in every order. So it is
+// a doubt only if an invariant fails once the node handles those messages one at a time.
+func (c *checker) judgeOrder(race datalog.Race, found *sighting) error {
+	w := racingWarning(found, race.Keyed)
+	var violated *verify.Judged
+	var err error
+	if c.queueAddsRuns() {
+		violated, err = c.violationWithQueue(race.Messages)
+	}
+	if violated == nil {
+		if race.Decides { // both messages pass their tests, as two requests for one vote do
+			c.addUnless(true, w)
+		}
+		c.tolerated = append(c.tolerated, w) // a longer run may have the violation
+		if c.lint {
+			return nil // the search is brief there too
+		}
+		return err
+	}
+	var names []string
+	for _, id := range race.Messages {
+		names = append(names, c.Program.SourceName(id))
+	}
+	seen := firstSighting(violated.Run)
+	w.Text += fmt.Sprintf("; handled one at a time, such messages can give %s %s",
+		datalog.FormatTuple("never", seen.run.Args(seen.violation)), seen.when())
+	w.Hint = "to see that counterexample, " + queueHint(c.Program, names)
+	c.add(w)
 	return nil
+}
+
+// violationWithQueue searches briefly for a violation of never, with some messages in one queue.
+func (c *checker) violationWithQueue(messages []datalog.RelID) (found *verify.Judged, err error) {
+	runs, work := c.Runs, c.brief()
+	safety, _ := c.Program.Select(decide.NeverNames(c.Program)...) // the names are its own
+	runs.Program, runs.Outcomes = safety.WithoutTransients().WithQueue(messages), verify.AllRuns
+	runs.World = func(ctx context.Context) (*verify.World, error) {
+		ctx, cancel := meter.WithLimit(ctx, work)
+		defer cancel()
+		return verify.NewSearchWorld(ctx, runs.Program, c.options(c.Spec))
+	}
+	before := c.spent
+	queued := newChecker(c.ctx, runs)
+	return queued.seek(queued.probed, max(work-(c.spent-before), 0))
 }
 
 func racingWarning(found *sighting, keyed datalog.RelID) verify.Warning {
@@ -53,7 +108,7 @@ func racingWarning(found *sighting, keyed datalog.RelID) verify.Warning {
 		hint = "one node sends both at once; if they are one message, declare `" + declaration + "` and otherwise "
 	}
 	return verify.Warning{
-		Code: "racing-updates", Pos: p.Rules[found.derivation(updates[0]).Rule].Pos,
+		Code: codeRace, Pos: p.Rules[found.derivation(updates[0]).Rule].Pos,
 		Text: fmt.Sprintf("%s and %s both read and update %s %s",
 			messages[0], messages[1], datalog.FormatTuple(p.Relations[keyed].Name, value), found.when()),
 		Hint: hint + queueHint(p, relations),

@@ -7,21 +7,17 @@ import (
 	"molly/verify"
 )
 
-// negativeRemainders warns about each clause that computes a negative remainder in some run.
-func (c *checker) negativeRemainders() error {
+// negativeRemainders suspects each clause that may compute a negative remainder.
+func (c *checker) negativeRemainders() (list []suspect) {
 	for _, clause := range c.probed.SignedRemainders() {
-		if c.settled("negative-remainder", clause) {
-			continue
-		}
-		found, err := c.find(c.probed.WithNegativeRemainders(clause))
-		if err != nil {
-			return err
-		}
-		if found != nil {
-			c.add(remainderWarning(found, clause))
+		if !c.settled(codeRemainder, clause) {
+			list = append(list, suspect{codeRemainder, c.probed.NegativeRemainder(clause), func(found *sighting) error {
+				c.add(remainderWarning(found, clause))
+				return nil
+			}})
 		}
 	}
-	return nil
+	return list
 }
 
 func remainderWarning(found *sighting, clause datalog.Position) verify.Warning {
@@ -31,7 +27,7 @@ func remainderWarning(found *sighting, clause datalog.Position) verify.Warning {
 		found.time--
 	}
 	return verify.Warning{
-		Code: "negative-remainder", Pos: clause,
+		Code: codeRemainder, Pos: clause,
 		Text: fmt.Sprintf("this rule computes %d %% %d = %d %s; in TLA+ and Python, %% with a positive divisor is never negative",
 			x, y, x%y, found.when()),
 		Hint: "for a result from 0 to N - 1, write `(X % N + N) % N`",

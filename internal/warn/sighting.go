@@ -30,20 +30,29 @@ func (c *checker) counterexample(probe *datalog.Program) (*verify.Judged, error)
 	}
 	probe = probe.WithoutTransients()
 	w, err := c.Proof.Probe(c.ctx, probe)
+	return c.shrunk(probe, w, err)
+}
+
+// shrunk replays the witness of a search without its needless faults. If there is none, it returns the search's error.
+func (c *checker) shrunk(p *datalog.Program, w *prove.Witness, err error) (*verify.Judged, error) {
 	if w == nil {
 		return nil, err
 	}
-	spec := w.Spec
+	spec, scenario := w.Spec, w.Scenario
 	spec.Inputs = nil
-	short, err := random.Shrink(c.ctx, probe, c.options(spec), w.Scenario, random.Fit{})
-	if err != nil {
-		return nil, err
+	if short, err := random.Shrink(c.ctx, p, c.options(spec), scenario, random.Fit{}); err == nil { // a longer run is evidence too
+		spec, scenario = short.Spec, short.Scenario
 	}
-	return c.replay(probe, short.Spec, short.Scenario)
+	return c.replay(p, spec, scenario)
 }
 
-// replay runs some faults on a program that lacks the rules for them.
+// replay is [checker.run] for a finding, which a limit must not discard.
 func (c *checker) replay(p *datalog.Program, spec failure.Spec, faults []failure.Fault) (*verify.Judged, error) {
+	return c.run(context.WithoutCancel(c.ctx), p, spec, faults)
+}
+
+// run runs some faults on a program that may lack the rules for them.
+func (c *checker) run(ctx context.Context, p *datalog.Program, spec failure.Spec, faults []failure.Fault) (*verify.Judged, error) {
 	p, err := p.WithScenario(c.Nodes, spec, faults)
 	if err != nil {
 		return nil, err
@@ -53,7 +62,7 @@ func (c *checker) replay(p *datalog.Program, spec failure.Spec, faults []failure
 	if err != nil {
 		return nil, err
 	}
-	return verify.Judge(context.WithoutCancel(c.ctx), p, c.options(spec), scenario) // a limit must not discard a finding
+	return verify.Judge(ctx, p, c.options(spec), scenario)
 }
 
 func (c *checker) options(spec failure.Spec) verify.Options {
@@ -62,9 +71,10 @@ func (c *checker) options(spec failure.Spec) verify.Options {
 
 // sighting is a run in which the never relation of a probe has a tuple.
 type sighting struct {
-	run      *eval.Run
-	time     int
-	premises []eval.FactID // of that tuple
+	run       *eval.Run
+	time      int
+	violation eval.FactID
+	premises  []eval.FactID // of that tuple
 }
 
 // find is [checker.counterexample] for a probe with a never relation.
@@ -92,11 +102,26 @@ func probeRun(ctx context.Context, probe *datalog.Program, of *eval.Run) (*sight
 	return firstSighting(run), nil
 }
 
+// firstSighting returns the first violation of never in a run, or nil.
 func firstSighting(run *eval.Run) *sighting {
+	return firstSightingOf(run, func(eval.FactID) bool { return true })
+}
+
+// sightingOf returns the first firing of one of several probes in a run, which may be nil.
+func sightingOf(found *verify.Judged, probe int) *sighting {
+	if found == nil {
+		return nil
+	}
+	run := found.Run
+	return firstSightingOf(run, func(f eval.FactID) bool { return run.Args(f)[datalog.ProbeColumn] == datalog.Int(int64(probe)) })
+}
+
+func firstSightingOf(run *eval.Run, matches func(eval.FactID) bool) *sighting {
 	for time := 1; time <= run.EOT(); time++ {
-		if violations := run.At(run.Program().Never, time); len(violations) > 0 {
-			s := &sighting{run: run, time: time}
-			s.premises = s.derivation(violations[0]).Premises
+		violations := run.At(run.Program().Never, time)
+		if i := slices.IndexFunc(violations, matches); i >= 0 {
+			s := &sighting{run: run, time: time, violation: violations[i]}
+			s.premises = s.derivation(s.violation).Premises
 			return s
 		}
 	}

@@ -35,10 +35,30 @@ func (c *checker) suspectRules() []*datalog.Rule {
 		c.dead = slices.DeleteFunc(slices.Clone(dead), func(r *datalog.Rule) bool { return hasClause(idle, r) })
 	}
 	suspects = slices.DeleteFunc(suspects, func(r *datalog.Rule) bool { return hasClause(open, r) && !hasClause(dead, r) })
+	suspects = slices.DeleteFunc(suspects, c.clearsEmptyRelation)
 	for _, k := range c.Source.Constants() {
 		suspects = c.unfiredWithOtherValues(suspects, k)
 	}
 	return suspects
+}
+
+// clearsEmptyRelation reports whether a rule deletes all tuples of a relation at its node, and would fire in some
+// run if there were any. Unlike a deletion of certain values, it cannot have named the wrong ones.
+func (c *checker) clearsEmptyRelation(r *datalog.Rule) bool {
+	i := slices.IndexFunc(r.Body, func(l datalog.Literal) bool { return c.Program.Removes(r, l) })
+	if i < 0 {
+		return false
+	}
+	rest, ok := without(r, i)
+	bound := (&datalog.Rule{Body: rest, Vars: r.Vars}).Bound()
+	isGiven := func(t datalog.Term) bool { return t.Kind != datalog.Variable || bound[t.Var] }
+	if !ok || slices.ContainsFunc(r.Body[i].Atom.Args[1:], isGiven) {
+		return false
+	}
+	p := *c.Program
+	addProbe(&p, r.Vars, rest)
+	reach, err := c.reach(&p)
+	return err == nil && reach.Fires[len(c.Program.Rules)]
 }
 
 // idleDeletes returns those of some dead clauses that are delete rules, and whose premises hold in some random run.

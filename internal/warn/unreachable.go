@@ -19,22 +19,24 @@ import (
 func (c *checker) unreachable() error {
 	suspects := c.suspectRules()
 	c.warnOfIdleDeletes(suspects)
-	if len(suspects) == 0 && !c.lint {
-		return nil
-	}
-	reach, err := c.reach(c.Program)
-	if err != nil {
-		return err
-	}
 	p := c.Program
 	bad := clause.ErrorDetectors(p)
-	var dead []int
-	fires := sourceFires(p, reach.Fires)
 	reported, mismatched := map[datalog.Position]bool{}, map[datalog.Position]bool{}
 	for _, d := range c.Source.AllFindings() {
 		reported[d.Pos] = reported[d.Pos] || d.Code == "no-effect"
 		mismatched[d.Pos] = mismatched[d.Pos] || d.Code == "misspelled" || d.Code == "no-match"
 	}
+	// The evaluation below can cost far more than the verdict.
+	suspects = slices.DeleteFunc(suspects, func(r *datalog.Rule) bool { return reported[r.Pos] || bad[r.Head.Relation] })
+	if len(suspects) == 0 && !c.lint {
+		return nil
+	}
+	reach, err := c.reach(p)
+	if err != nil {
+		return err
+	}
+	var dead []int
+	fires := sourceFires(p, reach.Fires)
 	unmatched := func(lit datalog.Literal) bool { return lit.Kind == datalog.Positive && mismatched[lit.Atom.Pos] }
 	for _, r := range p.Rules {
 		if slices.ContainsFunc(r.Body, unmatched) {
@@ -91,6 +93,9 @@ func (c *checker) unreachable() error {
 	}
 	var missed []int // rules whose premises never hold at the same time
 	for _, i := range dead {
+		if r := &p.Rules[i]; slices.ContainsFunc(r.Body, func(l datalog.Literal) bool { return p.Removes(r, l) }) {
+			continue // a deletion need not find anything
+		}
 		g, found, err := c.timingBlocker(&p.Rules[i])
 		if err != nil {
 			return err

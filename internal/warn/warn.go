@@ -1,22 +1,17 @@
 // Package warn finds the warnings that depend on the runs of a spec. Verdicts and molly lint use the same list.
 //
-// A warning is sought in exactly the runs that a result covers ([Runs]). Most checks state their subject as a probe:
-// a copy of the program whose only invariant is violated if the warning applies. Under bounds, the exact search
-// decides a probe. For a proof, the provers watch some probes while they work, and each other probe gets a proof
-// attempt of its own. So a probe never delays or prevents the proof of the user's invariants.
+// A warning is sought in the runs that a result covers ([Runs]). Most checks state their subject as a probe: rules that
+// derive never if the warning applies. A probe is added to a copy of the program after the verdict, so it never delays or
+// prevents the proof of the user's invariants. There are two kinds of checks, and neither warns without evidence:
 //
-// A limit has different effects on the two kinds of checks:
-//
-//   - One run shows a warning such as racing-updates, and only a complete search excludes it. If that search is cut
-//     short, the result has the warning unfinished.
+//   - One run shows a mistake such as racing-updates. All their probes go into one program, which the ordinary
+//     searches get (mistakes.go). If those neither find a mistake nor exclude it, the result lists it as sampled.
 //   - One run excludes a warning such as unreachable, and only a complete search shows it. If that search is cut
 //     short, there is no warning.
 package warn
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -47,78 +42,59 @@ type Runs struct {
 	DeadRules bool
 }
 
-// A check searches for one kind of warning.
-type check struct {
-	code string
-	// shownByOneRun distinguishes the two kinds of checks in the package comment.
-	shownByOneRun bool
-	search        func(*checker) error
+// exhaustiveChecks have the warnings that only a complete search can show.
+var exhaustiveChecks = []func(*checker) error{
+	(*checker).silentNodes,
+	(*checker).missingReturns,
+	(*checker).timerResets,
+	(*checker).wideExemptions,
+	(*checker).unreachable, // and dropped
 }
 
-// checks has those that one run shows first, because a limit does more harm to them.
-var checks = []check{
-	{"racing-updates", true, (*checker).racingUpdates},
-	{"key-conflict", true, (*checker).keyConflicts},
-	{"no-node", true, (*checker).misdirected},
-	{"negative-remainder", true, (*checker).negativeRemainders},
-	{"no-header", true, (*checker).orphanedParts},
-	{"history", true, (*checker).reusedIDs},
-	{"crashed-state", true, (*checker).crashedState},
-	{"hidden-wait", true, (*checker).hiddenWaits},
-	{"silent-node", false, (*checker).silentNodes},
-	{"no-return", false, (*checker).missingReturns},
-	{"timer-reset", false, (*checker).timerResets},
-	{"wide-excuse", false, (*checker).wideExemptions},
-	{"unreachable", false, (*checker).unreachable}, // and dropped
-}
-
-// ShownByOneRun reports whether the warnings with some code also apply to all larger sets of runs.
-func ShownByOneRun(code string) bool {
-	return slices.ContainsFunc(checks, func(k check) bool { return k.code == code && k.shownByOneRun })
-}
+// Limits have the work for the two kinds of checks in the package comment.
+type Limits struct{ Mistakes, Others meter.Work }
 
 // Result has the findings of [Search].
 type Result struct {
 	Warnings []verify.Warning
-	// Unfinished has the codes that a limit or an error has kept from being excluded, and Err the first such cause.
-	Unfinished []string
-	Err        error
+	// Sampled has the codes of the mistakes that were neither found nor excluded.
+	Sampled []string
+	// OnlyWithDelay means that a mistake occurs only on a network that the proof covers beyond the requested one.
+	OnlyWithDelay bool
+	// Interrupted is the context's error, if that has ended the search for them before it had one unit of work.
+	Interrupted error
 	// DeadRules has, for a proof, the rules that never fire although neither a constant nor the failure model
 	// evidently disables them.
 	DeadRules []*datalog.Rule
 }
 
-// Search runs all checks. Those that only a complete search can show share some work.
-func Search(ctx context.Context, runs Runs, work meter.Work) Result {
+// Search runs all checks.
+func Search(ctx context.Context, runs Runs, work Limits) Result {
 	ctx, end := worktrace.Begin(ctx, "warnings")
 	defer end()
 	c := newChecker(ctx, runs)
-	limited, cancel := meter.WithLimit(ctx, work)
-	defer cancel()
 	var r Result
-	for _, k := range checks {
-		c.ctx = limited
-		if k.shownByOneRun {
-			c.ctx = ctx
-		}
-		if err := k.search(c); err != nil && k.shownByOneRun {
-			r.Unfinished, r.Err = append(r.Unfinished, k.code), cmp.Or(r.Err, err)
-		}
+	r.Sampled, r.OnlyWithDelay = c.coveredMistakes(work.Mistakes)
+	if r.Sampled != nil && c.spent < meter.Second {
+		r.Interrupted = context.Cause(ctx)
 	}
-	if errors.Is(r.Err, meter.ErrExhausted) {
-		worktrace.Report(ctx, worktrace.Exhausted)
+	limited, cancel := meter.WithLimit(ctx, work.Others)
+	defer cancel()
+	c.ctx = limited
+	for _, check := range exhaustiveChecks {
+		_ = check(c) // an incomplete search shows nothing
 	}
 	r.Warnings, r.DeadRules = c.found, c.dead
 	return r
 }
 
-// Warning returns the warning about the unfinished checks, or nil. Its hint is the remedy for their limit.
-func (r Result) Warning(remedy func(error) string) []verify.Warning {
-	if r.Unfinished == nil {
+// Unfinished returns the warning about an interrupted search, or nil.
+func (r Result) Unfinished() []verify.Warning {
+	if r.Interrupted == nil {
 		return nil
 	}
-	text := fmt.Sprintf("the search for %s did not finish: %v", strings.Join(r.Unfinished, ", "), obstacle.OfLimit(r.Err))
-	return []verify.Warning{{Code: "unfinished", Text: text, Hint: remedy(r.Err)}}
+	text := fmt.Sprintf("the search for %s did not finish: %v", strings.Join(r.Sampled, ", "), obstacle.OfLimit(r.Interrupted))
+	return []verify.Warning{{Code: "unfinished", Text: text, Hint: "allow a few seconds more"}}
 }
 
 // checker searches one set of runs.
@@ -133,6 +109,8 @@ type checker struct {
 
 	lint     bool       // report harmless and ignored warnings too
 	expected []Expected // only for lint
+
+	allowed, spent meter.Work // for mistakes
 
 	found []verify.Warning
 	dead  []*datalog.Rule
@@ -164,19 +142,18 @@ func (c *checker) addUnless(harmless bool, w verify.Warning) {
 	}
 }
 
-// settled reports whether a warning needs no search, because the proof excludes it or a comment at one of its
-// possible positions ignores it.
-func (c *checker) settled(code string, positions ...datalog.Position) bool {
-	if c.Proof != nil && slices.Contains(c.Proof.ExcludedWarnings, code) {
-		return true
-	}
-	if !c.lint && c.Source.Accepts(code) {
-		return true
-	}
-	return !c.lint && slices.ContainsFunc(positions, func(at datalog.Position) bool {
-		warning := dedalus.Diagnostic{Severity: dedalus.Warning, Code: code, Pos: at}
-		return len(c.Source.Unignored(dedalus.Diagnostics{warning})) == 0
-	})
+// settled reports whether a warning needs no search, because the proof excludes it or a comment ignores it.
+func (c *checker) settled(code string, at datalog.Position) bool {
+	return c.excluded(code) || (!c.lint && c.ignores(code, at))
+}
+
+func (c *checker) excluded(code string) bool {
+	return c.Proof != nil && slices.Contains(c.Proof.ExcludedWarnings, code)
+}
+
+// ignores reports whether a comment suppresses a warning.
+func (c *checker) ignores(code string, at datalog.Position) bool {
+	return len(c.Source.Unignored(dedalus.Diagnostics{{Severity: dedalus.Warning, Code: code, Pos: at}})) == 0
 }
 
 // name returns a relation's source name and its width.

@@ -15,6 +15,8 @@ import (
 	"molly/verify/prove"
 )
 
+var oneUnit = Limits{Mistakes: meter.Second, Others: meter.Second}
+
 func parse(t *testing.T, text string) *dedalus.Program {
 	t.Helper()
 	p, found := dedalus.Loader{}.ParseString("spec.ded", text)
@@ -64,9 +66,9 @@ func TestOnlyACompleteSearchShowsThatATimerNeverExpires(t *testing.T) {
 		{"", 2, nil},
 	} {
 		p := parse(t, fmt.Sprintf(idleCounter, test.bumps))
-		r := Search(t.Context(), provedRuns(p, verify.Options{Nodes: []string{"a", "b"}, MaxFacts: test.maxFacts}), meter.Second)
-		if got := codes(r.Warnings); !slices.Equal(got, test.want) || r.Unfinished != nil {
-			t.Errorf("%+v: got the warnings %q, and the unfinished checks %q", test, got, r.Unfinished)
+		r := Search(t.Context(), provedRuns(p, verify.Options{Nodes: []string{"a", "b"}, MaxFacts: test.maxFacts}), oneUnit)
+		if got := codes(r.Warnings); !slices.Equal(got, test.want) || r.Sampled != nil {
+			t.Errorf("%+v: got the warnings %q, and the sampled ones %q", test, got, r.Sampled)
 		}
 	}
 }
@@ -85,19 +87,79 @@ func TestRacingUpdatesInALongRun(t *testing.T) {
 		o := verify.Options{Spec: failure.Spec{EOT: 400, EFF: 399}, Nodes: racingNodes, Strategy: verify.Auto}
 		p := parse(t, fmt.Sprintf(racingAdds, second))
 		for _, runs := range []Runs{boundedRuns(p, o), provedRuns(p, o)} {
-			if r := Search(t.Context(), runs, meter.Second); !slices.Equal(codes(r.Warnings), want) || r.Err != nil {
+			if r := Search(t.Context(), runs, oneUnit); !slices.Equal(codes(r.Warnings), want) || r.Sampled != nil {
 				t.Errorf("go(b)@%s: %+v; want %q", second, r, want)
 			}
 		}
 	}
 }
 
-func TestALimitLeavesARaceUnfinished(t *testing.T) {
-	ctx, cancel := meter.WithLimit(t.Context(), 1)
-	defer cancel()
-	r := Search(ctx, provedRuns(parse(t, fmt.Sprintf(racingAdds, "2..3")), verify.Options{Nodes: racingNodes}), meter.Second)
-	if !slices.Contains(r.Unfinished, "racing-updates") {
-		t.Errorf("the unfinished checks are %q; want racing-updates", r.Unfinished)
+func TestOnlyAnInterruptedSearchWithholdsAPass(t *testing.T) {
+	runs := provedRuns(parse(t, fmt.Sprintf(racingAdds, "2..3")), verify.Options{Nodes: racingNodes})
+	r := Search(t.Context(), runs, Limits{Mistakes: 1, Others: 1})
+	if !slices.Equal(r.Sampled, []string{"racing-updates"}) || r.Warnings != nil || r.Unfinished() != nil {
+		t.Errorf("without work: %+v; want only a sampled race", r)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if got := codes(Search(ctx, runs, oneUnit).Unfinished()); !slices.Equal(got, []string{"unfinished"}) {
+		t.Errorf("after an interrupt: got the warnings %q; want unfinished", got)
+	}
+}
+
+// The exact search cannot evaluate all runs within the limit on facts, but single runs show the race.
+func TestRunsFollowAnUnfinishedExactSearch(t *testing.T) {
+	p := parse(t, `persistent n(S, K) key(S) default 0;
+		may go("a")@1..; may go("b")@1..;
+		add("s", C)@async :- go(C);
+		n(S, K + 1)@next :- add(S, _), n(S, K);
+		never(S) :- n(S, K), K < 0;`)
+	o := verify.Options{Spec: failure.Spec{EOT: 80, EFF: 1}, Nodes: racingNodes, Strategy: verify.Symbolic, MaxFacts: 2500}
+	runs := boundedRuns(p, o)
+	c := newChecker(t.Context(), runs)
+	if found, err := c.counterexample(probesOf(c.probed, c.racingUpdates())); found != nil || err == nil {
+		t.Fatalf("the exact search returns %v, %v; want a limit", found, err)
+	}
+	if r := Search(t.Context(), runs, oneUnit); !slices.Equal(codes(r.Warnings), []string{"racing-updates"}) {
+		t.Errorf("got %+v; want a race", r)
+	}
+}
+
+// One run shows the first mistake, and the search goes on for the others.
+func TestEachMistakeOfOneProgramIsFound(t *testing.T) {
+	p := parse(t, fmt.Sprintf(racingAdds, "1..2")+`
+		persistent last(S, C) key(S);
+		late("s", C)@async :- now(C, 9), C != "s";
+		last(S, C)@next :- late(S, C);
+		slot(S, (K - 2) % 2) :- n(S, K), now(S, 14);
+		never(S) :- last(S, S), slot(S, _);`)
+	o := verify.Options{Spec: failure.Spec{EOT: 15, EFF: 3}, Nodes: racingNodes, Strategy: verify.Symbolic}
+	for _, runs := range []Runs{boundedRuns(p, o), provedRuns(p, o)} {
+		got := slices.Sorted(slices.Values(codes(Search(t.Context(), runs, oneUnit).Warnings)))
+		if want := []string{"key-conflict", "negative-remainder", "racing-updates"}; !slices.Equal(got, want) {
+			t.Errorf("with the proof %t: got %q; want %q", runs.Proof != nil, got, want)
+		}
+	}
+}
+
+// The rewriting for these faults replaces the helpers of parts, and must keep the rules of the probe.
+func TestAPartWithoutItsHeaderIsFoundUnderEveryRewriting(t *testing.T) {
+	p := parse(t, `part row(R, Size, _) of announce(R, Size);
+		queue save;
+		persistent held;
+		save("d", "x")@async :- boot("r");
+		held(D, X)@next :- save(D, X);
+		may announce("r", 1)@async :- held(_D, _);
+		row("r", 1, X)@async :- held(_D, X);
+		never("invented") :- row(_, _, X), notin held(_, X);`)
+	for _, spec := range []failure.Spec{{}, {FIFO: true}, {Pauses: 1}} {
+		spec.EOT, spec.EFF = 6, 3
+		o := verify.Options{Spec: spec, Nodes: []string{"d", "r"}, Strategy: verify.Symbolic}
+		for _, runs := range []Runs{boundedRuns(p, o), provedRuns(p, o)} {
+			if got := codes(Search(t.Context(), runs, oneUnit).Warnings); !slices.Contains(got, "no-header") {
+				t.Errorf("under %v with the proof %t: got the warnings %q; want no-header", spec, runs.Proof != nil, got)
+			}
+		}
 	}
 }
 
@@ -117,7 +179,7 @@ func randomSpec(r *rand.Rand) string {
 		never(S) :- n(S, K), earlier(S, _), K > 3;`, 1+r.IntN(3), 1+r.IntN(3), servers[r.IntN(len(servers))])
 }
 
-// The exact search of short runs is the twin of the proof attempts. It adds each probe after the rules for faults.
+// The exact search of short runs is the twin of the searches without bounds. It adds each probe after the rules for faults.
 func TestLawAProofHasTheWarningsOfItsBoundedRuns(t *testing.T) {
 	count, compared := volume.Tiered(24, 200, 2000), 0
 	for seed := range count {
@@ -127,9 +189,7 @@ func TestLawAProofHasTheWarningsOfItsBoundedRuns(t *testing.T) {
 		o := verify.Options{Nodes: racingNodes, Strategy: verify.Symbolic}
 		o.Spec = failure.Spec{EOT: 10, EFF: 6, Crashes: r.IntN(2), Delay: r.IntN(3), NoLoss: r.IntN(2) == 0, Twice: r.IntN(3) == 0}
 		search := func(runs Runs) Result {
-			ctx, cancel := meter.WithLimit(t.Context(), meter.Second/4)
-			defer cancel()
-			return Search(ctx, runs, 1)
+			return Search(t.Context(), runs, Limits{Mistakes: meter.Second / 4, Others: 1})
 		}
 		bounded := codes(search(boundedRuns(p, o)).Warnings)
 		bounded = slices.DeleteFunc(bounded, func(code string) bool { return !ShownByOneRun(code) })
@@ -140,7 +200,7 @@ func TestLawAProofHasTheWarningsOfItsBoundedRuns(t *testing.T) {
 		for _, code := range bounded {
 			if slices.Contains(codes(proved.Warnings), code) {
 				compared++
-			} else if !slices.Contains(proved.Unfinished, code) {
+			} else if !slices.Contains(proved.Sampled, code) {
 				t.Errorf("seed %d: a proof lacks the warning %s under %v:\n%s", seed, code, o.Spec, text)
 			}
 		}
@@ -176,7 +236,7 @@ func TestADeadRuleIsADoubtOnlyWithoutAnInnocentReason(t *testing.T) {
 			p = parse(t, "stable got;"+fmt.Sprintf(spec, body))
 		}
 		for _, runs := range []Runs{boundedRuns(p, o), provedRuns(p, o)} {
-			if got := codes(Search(t.Context(), runs, meter.Second).Warnings); !slices.Equal(got, want) {
+			if got := codes(Search(t.Context(), runs, oneUnit).Warnings); !slices.Equal(got, want) {
 				t.Errorf("%s: got the warnings %q with the proof %t; want %q", body, got, runs.Proof != nil, want)
 			}
 		}
@@ -194,7 +254,7 @@ func TestARaceForAVoteIsNoDoubt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r := Search(t.Context(), boundedRuns(p, verify.Options{Spec: s.Spec, Nodes: s.Nodes}), meter.Second); r.Warnings != nil || r.Err != nil {
+	if r := Search(t.Context(), boundedRuns(p, verify.Options{Spec: s.Spec, Nodes: s.Nodes}), oneUnit); r.Warnings != nil || r.Sampled != nil {
 		t.Errorf("a pass has %+v", r)
 	}
 	found, _, err := Lint(t.Context(), p, s, nil)
@@ -203,12 +263,29 @@ func TestARaceForAVoteIsNoDoubt(t *testing.T) {
 	}
 }
 
+// The second claimant sees the epoch of the first only if the server handles one claim at a time.
+func TestARaceOnAMaximumIsADoubtIfAQueueRevealsAViolation(t *testing.T) {
+	const spec = `persistent seen(S, max<E>) default 0;
+		epoch("a", 1)@1; epoch("b", 2)@1;
+		claim("s", C, E)@async :- epoch(C, E);
+		seen(S, E)@next, accept(C, Old)@async :- claim(S, C, E), seen(S, Old), E > Old;
+		never("replaced") :- accept(_, Old), Old > %d;`
+	o := verify.Options{Spec: failure.Spec{EOT: 6, EFF: 2}, Nodes: racingNodes, Strategy: verify.Symbolic}
+	for allowed, want := range [][]string{{"racing-updates"}, nil} {
+		p := parse(t, fmt.Sprintf(spec, allowed))
+		for _, runs := range []Runs{boundedRuns(p, o), provedRuns(p, o)} {
+			if r := Search(t.Context(), runs, oneUnit); !slices.Equal(codes(r.Warnings), want) || r.Sampled != nil {
+				t.Errorf("if epoch %d may be replaced, with the proof %t: %+v; want %q", allowed, runs.Proof != nil, r, want)
+			}
+		}
+	}
+}
+
 func TestAProofTellsASequenceFromAnEndlessRetry(t *testing.T) {
-	for next, want := range map[string]bool{"I + 1)@next :- w(C, I), I < 5": true, "1 - I)@next :- w(C, I)": false} {
+	for next, want := range map[string][]string{"I + 1)@next :- w(C, I), I < 5": nil, "1 - I)@next :- w(C, I)": {"hidden-wait"}} {
 		p := parse(t, `w("c", 0)@1; w(C, `+next+`; transient w;`)
-		c := newChecker(t.Context(), provedRuns(p, verify.Options{Nodes: []string{"c"}}))
-		if got := c.waitsProvablyEnd(p.Datalog().Transients[0]); got != want {
-			t.Errorf("w(C, %s: the wait ends: %t", next, got)
+		if r := Search(t.Context(), provedRuns(p, verify.Options{Nodes: []string{"c"}}), oneUnit); !slices.Equal(codes(r.Warnings), want) {
+			t.Errorf("w(C, %s: got %+v; want %q", next, r, want)
 		}
 	}
 }

@@ -18,7 +18,7 @@ func (r *Result) ByLemmas() bool {
 // Extent returns the failure model that a proof of p covers.
 func (r *Result) Extent(p *datalog.Program) extent.Extent {
 	var lemmas *extent.Lemmas
-	if r.ByLemmas() {
+	if r.ByLemmas() && !r.OnlyAsAsked {
 		a := r.Invariant.Abstraction
 		lemmas = &extent.Lemmas{
 			TiesParts: a.TiesParts, ConsumesMessages: a.ConsumesMessages, CountsRestarts: a.CountsRestarts,

@@ -23,7 +23,7 @@ func (r *Result) Inconclusive() string {
 
 // Grounds returns the grounds of a proof.
 func (r *Result) Grounds() verify.Grounds {
-	g := verify.Grounds{Doubts: r.Doubts, Insufficient: r.Insufficient, Vacuous: len(r.Vacuous()) > 0}
+	g := verify.Grounds{Doubts: r.Doubts, SampledDoubts: r.SampledDoubts, Insufficient: r.Insufficient, Vacuous: len(r.Vacuous()) > 0}
 	if len(r.Unreachable()) > 0 {
 		g.Unreached = "a sometimes claim is unreachable"
 	}

@@ -21,7 +21,7 @@ type suspicions struct {
 	operations []operation
 	repeats    []int // a call holds in or after the round of its return
 	races      []int // two messages update one key
-	allRaces   bool  // races covers every keyed relation
+	allRaces   bool  // races covers every keyed relation without a max or min column
 }
 
 // operation has the watches for the call and the return of one kind of operation.
@@ -90,23 +90,23 @@ func (x *interleaving) watchKeys() {
 
 // watchRaces adds the views that detect racing updates to the system, unless they need more state.
 func (x *interleaving) watchRaces() {
-	p, o := x.Source, x.system.Options
-	for id := range datalog.RelID(len(x.Source.Relations)) {
-		if probing := p.WithRacingUpdates(id, datalog.RacingValues); probing != nil {
-			o.Probes = append(o.Probes, probing.Never)
-			probing.Never, probing.Pre, probing.Post = p.Never, p.Pre, p.Post
-			p = probing
+	var probes []datalog.Probe
+	for _, race := range x.Source.Races(nil) {
+		if x.Source.Relations[race.Keyed].Extreme == datalog.NoAggregate { // the others are no mistake by themselves
+			probes = append(probes, race.Probe())
 		}
 	}
-	if o.Probes != nil {
+	if probes != nil {
+		p, o := x.Source.WithProbes(probes...), x.system.Options
+		racing := p.Never
+		o.Probes = []datalog.RelID{racing}
+		p.Never, p.Pre, p.Post = x.Source.Never, x.Source.Pre, x.Source.Post
 		system, err := serial.Reduce(p, o)
-		if err != nil || len(system.State) > len(x.system.State) || len(x.watches)+len(o.Probes) > interleave.MaxWatches {
+		if err != nil || len(system.State) > len(x.system.State) || len(x.watches) >= interleave.MaxWatches {
 			return
 		}
 		x.system, x.relations, x.searched = system, system.Program.Relations, system
-	}
-	for _, id := range o.Probes {
-		x.races = append(x.races, x.watch(p.Relations[id].Name, watchAny(id, anyTuple)))
+		x.races = []int{x.watch(p.Relations[racing].Name, watchAny(racing, anyTuple))}
 	}
 	x.allRaces = true
 }

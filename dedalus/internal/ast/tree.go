@@ -149,7 +149,7 @@ func (c *Clause) Aggregates() bool {
 
 // EachVariable calls yield for every occurrence of a variable in the clause, in source order.
 func (c *Clause) EachVariable(yield func(*Expr)) {
-	c.exprs(func(e *Expr) { e.Variables(yield) })
+	c.Exprs(func(e *Expr) { e.Variables(yield) })
 }
 
 // Atoms calls yield for each atom of the body, with whether it is negated.
@@ -161,8 +161,8 @@ func (c *Clause) Atoms(yield func(a *Atom, negated bool)) {
 	}
 }
 
-// exprs calls yield for every expression of the clause, in the order of the text.
-func (c *Clause) exprs(yield func(*Expr)) {
+// Exprs calls yield for every expression of the clause, in the order of the text.
+func (c *Clause) Exprs(yield func(*Expr)) {
 	for _, col := range c.Cols {
 		yield(col.Expr)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
 )
 
@@ -28,7 +29,7 @@ func checkLocations(u *unit.Unit, c *ast.Clause) {
 			continue
 		}
 		if location := l.Atom.Args[0]; !ast.SameTerm(location, home.Args[0]) {
-			u.Warn(location.Span, "several-places", "this rule joins relations at several locations",
+			u.Warn(location.Span, report.CodeSeveralPlaces, "this rule joins relations at several locations",
 				"send the data in a message (@async); otherwise the rule runs at the location of its first premise",
 				u.Note(home.Args[0].Span, "the rule runs here"))
 			break
@@ -103,7 +104,7 @@ func Observers(u *unit.Unit) {
 	}
 	for _, d := range u.Declarations {
 		if o, global := found[d.Name]; global && !d.Ghost && !u.OffNodes[d.Name] && !u.Observed(d.Name) {
-			u.Warn(d.Span, "remote-read", fmt.Sprintf("the protocol stores %s, which is global state", d.Name),
+			u.Warn(d.Span, report.CodeRemoteRead, fmt.Sprintf("the protocol stores %s, which is global state", d.Name),
 				"send the data in a message (@async); if only invariants read it, declare it ghost", u.Note(o.at, o.text))
 		}
 	}
@@ -116,14 +117,14 @@ func Observers(u *unit.Unit) {
 			switch {
 			case !ok || u.Ghost(a.Name):
 			case u.Observed(a.Name):
-				u.Warn(a.Span, "remote-read", "protocol rules cannot observe "+a.Name,
+				u.Warn(a.Span, report.CodeRemoteRead, "protocol rules cannot observe "+a.Name,
 					a.Name+" is only for invariants and their helper relations")
 			default:
 				hint := "send the data in a message (@async)"
 				if c.Name == a.Name && c.Timing == datalog.Inductive {
 					hint += "; if only invariants read it, declare it ghost"
 				}
-				u.Warn(a.Span, "remote-read", fmt.Sprintf("the protocol reads %s, which is global state", a.Name),
+				u.Warn(a.Span, report.CodeRemoteRead, fmt.Sprintf("the protocol reads %s, which is global state", a.Name),
 					hint, u.Note(o.at, o.text))
 			}
 		})

@@ -99,6 +99,9 @@ func (x *lifetimes) neverTogether(found []expiredPremise, r *datalog.Rule) []exp
 		if l.Kind != datalog.Positive {
 			continue
 		}
+		if x.program.Removes(r, l) {
+			continue // a deletion need not find anything
+		}
 		first := x.Since(l.Atom)
 		if first == 0 {
 			return found // it never fires for another reason
@@ -108,7 +111,7 @@ func (x *lifetimes) neverTogether(found []expiredPremise, r *datalog.Rule) []exp
 		}
 	}
 	for _, l := range r.Body {
-		if l.Kind != datalog.Positive || l.Atom.At > 0 {
+		if l.Kind != datalog.Positive || l.Atom.At > 0 || x.program.Removes(r, l) {
 			continue
 		}
 		need := x.Since(*latest)

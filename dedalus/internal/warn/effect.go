@@ -35,6 +35,24 @@ func testsConstant(u *unit.Unit, l datalog.Literal) bool {
 	return l.Kind == datalog.Comparison && (uses(l.Left) || uses(l.Right))
 }
 
+// dependsOnConstant reports whether a named constant can switch off a rule, or a rule for a view that it reads.
+func dependsOnConstant(p *datalog.Program, r *datalog.Rule) bool {
+	var premises []datalog.RelID
+	for _, l := range r.Body {
+		if l.Kind != datalog.Comparison {
+			premises = append(premises, l.Atom.Relation)
+		}
+	}
+	read := p.Cone(premises, func(view *datalog.Rule, _ *datalog.Literal) bool {
+		return view.Timing == datalog.Deductive && !p.CarriesOver(view.Head.Relation)
+	})
+	return slices.ContainsFunc(p.Rules, func(other datalog.Rule) bool {
+		feeds := other.Timing == datalog.Deductive && read[other.Head.Relation] && !p.CarriesOver(other.Head.Relation)
+		compares := slices.ContainsFunc(other.Body, func(l datalog.Literal) bool { return p.ComparedConstants[l.Pos] != nil })
+		return compares && (feeds || other.Pos == r.Pos)
+	})
+}
+
 // headSpan returns the name at the start of a clause.
 func headSpan(u *unit.Unit, at datalog.Position) ast.Span {
 	for _, c := range u.Clauses {
@@ -54,7 +72,7 @@ func cancelledKeeps(u *unit.Unit, p *datalog.Program) {
 	restating := p.RestatingRules(kept)
 	for _, r := range restating {
 		at, _ := p.Blame(r, func(other *datalog.Rule) bool { return slices.Contains(restating, other) })
-		if r.Generated() || Persists(r) || reported[r.Pos] || at != r.Pos {
+		if r.Generated() || Persists(r) || reported[r.Pos] || at != r.Pos || dependsOnConstant(p, r) {
 			continue
 		}
 		reported[r.Pos] = true
@@ -93,7 +111,7 @@ type steadyWriter struct {
 // the updates or removals of other rules. They are usually meant as initial values.
 func overwrittenChanges(u *unit.Unit, p *datalog.Program) {
 	changes := map[datalog.RelID][]*datalog.Rule{}
-	steady := steadyRules(p)
+	steady, _ := steadyRules(p)
 	for i := range p.Rules {
 		r := &p.Rules[i]
 		switch h := p.Relations[r.Head.Relation]; {
@@ -203,9 +221,10 @@ func steadyWriters(p *datalog.Program, steady []bool, accept func(datalog.RelID)
 }
 
 // steadyRules marks the deductive rules that derive the same tuples in every round, because they
-// read only permanent facts, the built-in member, and relations that such rules derive.
-func steadyRules(p *datalog.Program) []bool {
-	varies := make([]bool, len(p.Relations))
+// read only permanent facts, the built-in member, and relations that such rules derive. It also marks the relations
+// whose tuples vary.
+func steadyRules(p *datalog.Program) (steady, varies []bool) {
+	varies = make([]bool, len(p.Relations))
 	for _, f := range p.Facts {
 		varies[f.Relation] = varies[f.Relation] || f.Time > 1 || !slices.Contains(p.Persistent, f.Relation)
 	}
@@ -222,7 +241,7 @@ func steadyRules(p *datalog.Program) []bool {
 		everyRound := l.Atom.Relation == p.Now && l.Kind == datalog.Positive && l.Atom.Args[1].Kind == datalog.Wildcard
 		return l.Kind != datalog.Comparison && (varies[l.Atom.Relation] || l.Atom.At > 1) && !everyRound
 	}
-	steady := make([]bool, len(p.Rules))
+	steady = make([]bool, len(p.Rules))
 	for changed := true; changed; {
 		changed = false
 		for i := range p.Rules {
@@ -233,7 +252,7 @@ func steadyRules(p *datalog.Program) []bool {
 			}
 		}
 	}
-	return steady
+	return steady, varies
 }
 
 // Persists recognizes p(X1, …, Xk)@next :- p(X1, …, Xk).

@@ -3,6 +3,7 @@ package warn
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/internal/ast"
@@ -11,15 +12,20 @@ import (
 	"molly/internal/base/nearest"
 )
 
-// A warning about a name is a doubt only if the author can have meant another name. This file finds the warnings for
-// which the program has no such name. The test of law 27 has the evidence.
+// A warning about a name is a doubt only if the author has probably meant another name. This file finds the warnings for
+// which the program has no such name. BenchmarkDoubts has the evidence.
 
-// MarkHarmless marks the warnings about names that no ordinary slip can have caused.
+// MarkHarmless marks the warnings that correct specs have more often than slips cause them.
 func MarkHarmless(u *unit.Unit, p *datalog.Program) {
+	names := sync.OnceValue(func() columnNames { return namesOfColumns(u) })
 	for i := range u.List {
 		switch w := &u.List[i]; w.Code {
 		case report.CodeSingleUse:
-			w.Harmless = w.Harmless || standsAlone(u, p, w.Pos)
+			w.Harmless = w.Harmless || standsAlone(u, names(), w.Pos)
+		case report.CodeSeveralPlaces:
+			w.Harmless = joinsOnlyConfiguration(u, p, w.Pos)
+		case report.CodeRemoteRead:
+			w.Harmless = len(w.Notes) > 0 && storesExemption(u, p, w.Pos, w.Notes[0].Pos)
 		case report.CodeUnread:
 			w.Harmless = slices.ContainsFunc(u.Relations, func(r *unit.Relation) bool {
 				return isUnread(r) && r.Defs[0].Pos == w.Pos && isSpareHelper(u, p, r)
@@ -32,29 +38,74 @@ func MarkHarmless(u *unit.Unit, p *datalog.Program) {
 	}
 }
 
-// standsAlone reports whether a variable is in a column whose values fit no other column of its rule.
-func standsAlone(u *unit.Unit, p *datalog.Program, variable datalog.Position) bool {
-	for _, c := range u.Clauses {
-		for _, l := range c.Body {
-			if l.Kind != datalog.Positive {
-				continue
-			}
-			if column := slices.IndexFunc(l.Atom.Args, func(e *ast.Expr) bool { return e.Pos == variable }); column > 0 {
-				return passesNoValueOn(c) && !resemblesValue(u, l.Atom.Args[column].Name) && fitsNowhere(u, p, c, l.Atom, column)
-			}
-		}
-	}
-	return false
+// column is a column of a relation.
+type column struct {
+	relation string
+	index    int
 }
 
-// passesNoValueOn reports whether another variable in the head of a rule would change nothing but its location, or would
-// add a violation.
-func passesNoValueOn(c *ast.Clause) bool {
-	if c.Heads != nil || c.Variants != nil || c.Counts != nil || c.Timer != nil || c.Aggregates() {
-		return false
+// columnNames has the variables that the clauses write in each column, with one or two of their positions. Two suffice
+// to tell whether a name occurs anywhere else.
+type columnNames map[column]map[string][]datalog.Position
+
+func namesOfColumns(u *unit.Unit) columnNames {
+	names := columnNames{}
+	add := func(in column, e *ast.Expr) {
+		if e.Kind != datalog.Variable {
+			return
+		}
+		if names[in] == nil {
+			names[in] = map[string][]datalog.Position{}
+		}
+		if known := names[in][e.Name]; len(known) < 2 && !slices.Contains(known, e.Pos) {
+			names[in][e.Name] = append(known, e.Pos)
+		}
 	}
-	isProperty := slices.Contains([]string{ast.NeverName, ast.PreName, ast.PostName}, c.Name)
-	return isProperty || (len(c.Cols) == 1 && c.Timing != datalog.Asynchronous)
+	for _, c := range u.Clauses {
+		for i, col := range c.Cols {
+			add(column{c.Name, i}, col.Expr)
+		}
+		c.Atoms(func(a *ast.Atom, _ bool) {
+			for i, e := range a.Args {
+				add(column{a.Name, i}, e)
+			}
+		})
+	}
+	return names
+}
+
+// standsAlone reports whether a variable that is used once is an argument of a premise, and no other name can be meant:
+// neither a similar one, nor one that the rule has elsewhere and that is usual in this column.
+func standsAlone(u *unit.Unit, names columnNames, variable datalog.Position) (alone bool) {
+	for _, c := range u.Clauses {
+		for _, l := range c.Body {
+			if l.Atom == nil {
+				continue
+			}
+			index := slices.IndexFunc(l.Atom.Args, func(e *ast.Expr) bool { return e.Pos == variable && e.Kind == datalog.Variable })
+			if index < 0 {
+				continue
+			}
+			name, usual := l.Atom.Args[index].Name, names[column{l.Atom.Name, index}]
+			isMeant := func(other string) bool {
+				isSibling := slices.ContainsFunc(l.Atom.Args, func(e *ast.Expr) bool { return e.Name == other })
+				return nearest.Similar(name, []string{other}) != "" || (!isSibling && usual[other] != nil)
+			}
+			if slices.ContainsFunc(variablesOf(c), isMeant) || (len(usual[name]) < 2 && resemblesValue(u, name)) {
+				return false
+			}
+			alone = true
+		}
+	}
+	return alone
+}
+
+// variablesOf returns the name of each occurrence of a variable in a clause.
+func variablesOf(c *ast.Clause) (names []string) {
+	c.Exprs(func(e *ast.Expr) {
+		e.Variables(func(v *ast.Expr) { names = append(names, v.Name) })
+	})
+	return names
 }
 
 // resemblesValue reports whether a variable can be a misspelled constant, or a string without its quotes.
@@ -63,53 +114,20 @@ func resemblesValue(u *unit.Unit, name string) bool {
 	return slices.ContainsFunc(u.Consts, isSimilar) || u.HasString(name) || u.HasString(strings.ToLower(name))
 }
 
-// fitsNowhere reports whether one column of a premise shares no value with any other column that the premises use.
-func fitsNowhere(u *unit.Unit, p *datalog.Program, c *ast.Clause, own *ast.Atom, column int) bool {
-	held := p.ColumnStrings(u.NodeNames())
-	id, _ := p.Lookup(own.Name)
-	if id == datalog.NoRelation || len(held(id, column)) == 0 {
-		return false // an integer can also be a constant
-	}
-	for _, l := range c.Body {
-		if l.Atom == nil {
-			return false // the variable may belong into this comparison
-		}
-		other, _ := p.Lookup(l.Atom.Name)
-		if other == datalog.NoRelation {
-			return false
-		}
-		for i, argument := range l.Atom.Args {
-			isText := p.Relations[other].Types[i] == datalog.Text && argument.Kind != datalog.Wildcard
-			if isText && (l.Atom != own || i != column) && mayShare(held(id, column), held(other, i)) {
-				return false
-			}
-		}
-	}
-	return true
-}
-
-// mayShare reports whether two sets of strings can overlap. Nothing is known about an empty one.
-func mayShare(a, b map[string]bool) bool {
-	for s := range a {
-		if b[s] {
-			return true
-		}
-	}
-	return len(b) == 0
-}
-
 func isUnread(r *unit.Relation) bool { return len(r.Reads) == 0 && len(r.Defs) > 0 }
 
-// isSpareHelper reports whether an unused relation is a view that resembles nothing that is used. The obsolete invariant
-// good is spare too, because the program has pre and post instead.
+// isSpareHelper reports whether an unused relation is a view or a message that resembles nothing that is used. Messages
+// often have the same columns, so only their names count. The obsolete invariant good is spare too, because the program
+// has pre and post instead.
 func isSpareHelper(u *unit.Unit, p *datalog.Program, r *unit.Relation) bool {
 	if r.Name == ast.GoodName {
 		return u.Defined(ast.PreName) && u.Defined(ast.PostName)
 	}
 	id, _ := p.Lookup(r.Name)
 	acts := func(c *ast.Clause) bool {
-		return c.Name == r.Name && (c.Fact || c.May || c.Timing != datalog.Deductive)
+		return c.Name == r.Name && (c.Fact || c.May || c.Timing == datalog.Inductive)
 	}
+	isView := slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool { return c.Name == r.Name && c.Timing == datalog.Deductive })
 	if id == datalog.NoRelation || u.Declared[r.Name] != nil || slices.ContainsFunc(u.Clauses, acts) || u.InvariantShaped(r) {
 		return false
 	}
@@ -120,10 +138,15 @@ func isSpareHelper(u *unit.Unit, p *datalog.Program, r *unit.Relation) bool {
 			continue
 		}
 		// The columns of never need no common type.
-		if slices.Equal(p.Relations[twin].Types, p.Relations[id].Types) || (other.Name == ast.NeverName && other.Columns == r.Columns) {
+		sameColumns := slices.Equal(p.Relations[twin].Types, p.Relations[id].Types) || (other.Name == ast.NeverName && other.Columns == r.Columns)
+		if isView && sameColumns {
 			return false
 		}
 		names = append(names, other.Name)
+	}
+	const short = 4 // a name of this length is near another only if one edit separates them
+	if !isView && len(r.Name) > short {
+		return nearest.Typo(r.Name, names) == "" // messages such as precommit and gotcommit are named alike on purpose
 	}
 	return nearest.Word(r.Name, names) == ""
 }

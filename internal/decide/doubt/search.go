@@ -35,13 +35,18 @@ func search(ctx context.Context, source *dedalus.Program, a *decide.Answer, proo
 	default:
 		return known
 	}
-	limited, cancel := a.LimitDoubts(ctx)
-	defer cancel()
-	r := warn.Search(limited, runs, decide.WarningsWork(a.Effort))
+	r := warn.Search(ctx, runs, warn.Limits{Mistakes: a.MistakesWork(), Others: decide.WarningsWork(a.Effort)})
+	v.SampledDoubts = r.Sampled
+	if proof != nil {
+		proof.SampledDoubts = r.Sampled
+	}
+	if r.OnlyWithDelay {
+		a.LimitToAsked(runs.Proof)
+	}
 	if runs.Proof != nil && runs.DeadRules {
 		a.OutOfReach, proof.DeadRules = r.DeadRules, r.DeadRules
 	}
-	unfinished := r.Warning(func(limit error) string { return "to search longer, " + a.Remedy(limit) })
+	unfinished := r.Unfinished()
 	for i := range unfinished {
 		unfinished[i].Harmless = v.Unproved // there is no pass to withhold
 	}
@@ -71,5 +76,5 @@ func Preview(ctx context.Context, source *dedalus.Program, o verify.Options) []v
 	}
 	runs := warn.Runs{Source: source, Program: bounded.Program, Options: bounded.Options}
 	runs.World = func(context.Context) (*verify.World, error) { return w, nil }
-	return append(facts.Warnings, warn.Search(ctx, runs, previewWork).Warnings...)
+	return append(facts.Warnings, warn.Search(ctx, runs, warn.Limits{Mistakes: previewWork, Others: previewWork}).Warnings...)
 }

@@ -22,7 +22,8 @@ var parts = []string{
 	// The engine for specs.
 	"failure", "protocols", "dedalus", "eval", "internal/spec", "internal/bdd", "hazard", "internal/facts", "provenance",
 	"internal/proof/trusted", "internal/legacy", "verify", "internal/runs", "internal/explain", "internal/proof", "verify/prove",
-	"internal/warn", "internal/decide", "sweep", "verify/coverage", "verify/expect", "verify/repair", "internal/lint",
+	"internal/decide", "internal/warn", "internal/decide/doubt", "internal/decide/tolerance", "internal/decide/mutate", "internal/decide/attack",
+	"sweep", "verify/coverage", "verify/expect", "verify/repair", "internal/lint",
 
 	// The engine for code.
 	"history", "sim", "node", "explore", "node/session", "node/script", "node/nodetest", "node/sample", "internal/code",

@@ -17,8 +17,7 @@ func BenchmarkRecovery(b *testing.B) {
 	t, baseline := benchmarkTools(b), os.Getenv("MOLLY_BASELINE")
 	for _, problem := range []struct{ name, command string }{
 		{"percolator", "prove " + specs + "percolator.ded --settle --invariant running"},
-		// Each term starts a new wait, so the proof has the doubt hidden-wait.
-		{"mongo", "prove " + specs + "mongo.ded --settle -D MaxIndex=1 --cap term=2 --invariant behind --accept-doubt hidden-wait"},
+		{"mongo", "prove " + specs + "mongo.ded --settle -D MaxIndex=1 --cap term=2 --invariant behind"},
 		{"vr-progress", "prove consensus/vr-progress"},
 		{"ranks", "prove verify/prove/testdata/counters/priority.core.ded --settle"},
 		{"cap-until-eff", "prove verify/prove/testdata/counters/priority.core.ded --settle --cap term=2"},

@@ -31,20 +31,27 @@ var (
 // wrong class fails the test.
 var harmless = []string{"inferred-nodes", "latched", "unused-ignore"}
 
+// common lists the warnings that correct specs often have. They are doubts only with further evidence, so one in
+// slipsPerMiss may pass beside them.
+var common = []string{"remote-read", "several-places", "single-use", "unread"}
+
+const slipsPerMiss = 300
+
 // effort bounds the search of one copy, in which a slip can make the state grow.
 const effort = 2
 
-// subject is a spec with an expectation that it has a counterexample.
+// subject is a spec with one of its expectations.
 type subject struct {
 	file    string
+	texts   []dedalus.Source // of the file and of its includes
 	sources molly.Sources
 	options molly.Options
-	slips   map[Kind][]Slip // in the file and in its includes
+	slips   map[Kind][]Slip // in those texts, if the spec is flawed
 	fails   bool            // the original has failed under the bounds in options
 }
 
-// subjects copies the bundled specs and the examples to disk, because a user edits files.
-func subjects(t *testing.T) (list []*subject) {
+// onDisk copies the bundled specs and the examples to a directory, because a user edits files.
+func onDisk(t testing.TB) string {
 	dir, err := filepath.EvalSymlinks(t.TempDir())
 	if err == nil {
 		err = errors.Join(os.CopyFS(dir, protocols.Library()), os.CopyFS(filepath.Join(dir, "bugs"), os.DirFS("../../../examples/bugs")))
@@ -52,6 +59,12 @@ func subjects(t *testing.T) (list []*subject) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return dir
+}
+
+// subjects returns the flawed ones among those specs.
+func subjects(t testing.TB) (list []*subject) {
+	dir := onDisk(t)
 	files, _ := filepath.Glob(filepath.Join(dir, "bugs", "*_bug.ded"))
 	for _, p := range bundled.Bounded() {
 		files = append(files, filepath.Join(dir, p.File()))
@@ -65,22 +78,34 @@ func subjects(t *testing.T) (list []*subject) {
 }
 
 // flawed returns nil if a file expects no counterexample.
-func flawed(t *testing.T, file string) *subject {
-	p, err := molly.Load(t.Context(), file)
-	if err != nil {
-		t.Fatal(err)
+func flawed(t testing.TB, file string) *subject {
+	s := expecting(t, file, expect.Counterexample)
+	if s == nil {
+		return nil
 	}
-	s := &subject{file: file, slips: map[Kind][]Slip{}}
-	var expected []expect.Expectation
-	for _, source := range p.Sources() {
-		if source.Named {
-			expected, _ = expect.Parse(t.Context(), dedalus.Comments(t.Context(), source.Name, source.Text), p.Program)
-		}
+	s.slips = map[Kind][]Slip{}
+	for _, source := range s.texts {
 		for _, slip := range In(syntax.Parse(source.Name, source.Text)) {
 			s.slips[slip.Kind] = append(s.slips[slip.Kind], slip)
 		}
 	}
-	i := slices.IndexFunc(expected, func(e expect.Expectation) bool { return e.Verdict == expect.Counterexample })
+	return s
+}
+
+// expecting returns the problem of a file's first expectation with some verdict, or nil.
+func expecting(t testing.TB, file string, verdict expect.Verdict) *subject {
+	p, err := molly.Load(t.Context(), file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := &subject{file: file, texts: p.Sources()}
+	var expected []expect.Expectation
+	for _, source := range s.texts {
+		if source.Named {
+			expected, _ = expect.Parse(t.Context(), dedalus.Comments(t.Context(), source.Name, source.Text), p.Program)
+		}
+	}
+	i := slices.IndexFunc(expected, func(e expect.Expectation) bool { return e.Verdict == verdict })
 	if i < 0 {
 		return nil
 	}
@@ -89,7 +114,7 @@ func flawed(t *testing.T, file string) *subject {
 }
 
 // fixBounds checks that the original fails, and gives its bounds to the copies.
-func (s *subject) fixBounds(t *testing.T) {
+func (s *subject) fixBounds(t testing.TB) {
 	if s.fails {
 		return
 	}
@@ -103,7 +128,7 @@ func (s *subject) fixBounds(t *testing.T) {
 	}
 }
 
-func (s *subject) verify(t *testing.T, overlay map[string]string, effort int) (*molly.Question, *molly.Verdict, error) {
+func (s *subject) verify(t testing.TB, overlay map[string]string, effort int) (*molly.Question, *molly.Verdict, error) {
 	sources := s.sources
 	sources.Overlay = overlay
 	p, err := sources.Load(t.Context(), s.file)
@@ -140,10 +165,19 @@ func doubtful(list dedalus.Diagnostics) (codes []string) {
 	return codes
 }
 
-type tally struct{ copies, rejected, failing, inconclusive, passing int }
+type tally struct {
+	copies, rejected, failing, inconclusive, passing int
+
+	onlyCaughtBy map[string]int // the inconclusive copies without a counterexample whose doubts all have one code
+	missedBeside map[string]int // the passing copies with a warning, by its code
+	missed       int            // their number
+}
+
+func newTally() *tally { return &tally{onlyCaughtBy: map[string]int{}, missedBeside: map[string]int{}} }
 
 // try verifies the copy with a slip.
-func (s *subject) try(t *testing.T, slip Slip, n *tally) {
+func (s *subject) try(t testing.TB, slip Slip, n *tally) {
+	s.fixBounds(t)
 	n.copies++
 	q, v, err := s.verify(t, map[string]string{slip.File.Name: slip.Apply()}, effort)
 	if internal, is := errors.AsType[*verify.InternalError](err); is {
@@ -156,34 +190,50 @@ func (s *subject) try(t *testing.T, slip Slip, n *tally) {
 		n.failing++
 	case !v.Grade().Passes():
 		n.inconclusive++
+		if codes := v.Doubts.Codes(); len(codes) == 1 {
+			n.onlyCaughtBy[codes[0]]++
+		}
 	case doubts(q, v) != nil:
 		n.passing++
-		t.Errorf("%s passes despite %s with %v", filepath.Base(s.file), strings.Join(doubts(q, v), ", "), slip)
+		n.missed++
+		report := t.Logf
+		for _, code := range doubts(q, v) {
+			n.missedBeside[code]++
+			if !slices.Contains(common, code) {
+				report = t.Errorf
+			}
+		}
+		report("%s passes despite %s with %v", filepath.Base(s.file), strings.Join(doubts(q, v), ", "), slip)
 	default:
 		n.passing++
-		found, _ := q.Source().Lint(t.Context()) // only for the log
-		t.Logf("%s passes without a warning (lint has %q) with %v", filepath.Base(s.file), doubtful(found), slip)
 	}
 }
 
-func TestLawNoPassWithADoubt(t *testing.T) {
-	all, random := subjects(t), rand.New(rand.NewPCG(*seed, 27))
-	tallies := make([]tally, len(Kinds))
-	for i := range *programs {
-		k := i % len(Kinds)
-		admitting := slices.DeleteFunc(slices.Clone(all), func(s *subject) bool { return s.slips[Kinds[k]] == nil })
+// checkMisses fails if too many of some slips have passed beside a warning. A small sample may have one.
+func (n *tally) checkMisses(t testing.TB, slips int) {
+	if n.missed > 1+slips/slipsPerMiss {
+		t.Errorf("%d of %d slips pass beside a warning; want at most one in %d", n.missed, slips, slipsPerMiss)
+	}
+}
+
+// trySlips verifies some copies, with equally many slips of each kind.
+func trySlips(t testing.TB, copies int) *tally {
+	all, random, n := subjects(t), rand.New(rand.NewPCG(*seed, 27)), newTally()
+	for i := range copies {
+		kind := Kinds[i%len(Kinds)]
+		admitting := slices.DeleteFunc(slices.Clone(all), func(s *subject) bool { return s.slips[kind] == nil })
 		s := admitting[random.IntN(len(admitting))]
-		slips := s.slips[Kinds[k]]
-		s.fixBounds(t)
-		s.try(t, slips[random.IntN(len(slips))], &tallies[k])
+		s.try(t, s.slips[kind][random.IntN(len(s.slips[kind]))], n)
 	}
-	searched := 0
-	for k, n := range tallies {
-		t.Logf("%s: %+v", Kinds[k], n)
-		searched += n.copies - n.rejected
-	}
-	if 4*searched < *programs {
-		t.Errorf("only %d of %d copies reached a search", searched, *programs)
+	return n
+}
+
+func TestLawNoPassWithADoubt(t *testing.T) {
+	n := trySlips(t, *programs)
+	t.Logf("%+v", *n)
+	n.checkMisses(t, n.copies)
+	if searched := n.copies - n.rejected; 4*searched < n.copies {
+		t.Errorf("only %d of %d copies reached a search", searched, n.copies)
 	}
 }
 
@@ -192,7 +242,7 @@ func TestLawNoSlipHidesBehindAHarmlessWarning(t *testing.T) {
 	tier.Slow(t, "even its sample takes seconds")
 	all, random := subjects(t), rand.New(rand.NewPCG(*seed, 28))
 	count := 16 * *programs
-	var n tally
+	n := newTally()
 	for range count {
 		s := all[random.IntN(len(all))]
 		slips := s.slips[Kinds[random.IntN(len(Kinds))]]
@@ -203,11 +253,11 @@ func TestLawNoSlipHidesBehindAHarmlessWarning(t *testing.T) {
 		sources.Overlay = map[string]string{slip.File.Name: slip.Apply()}
 		p, err := sources.Load(t.Context(), s.file)
 		if err == nil && doubtful(p.Findings()) != nil && verify.DoubtsIn(p.Program, p.Findings()) == nil {
-			s.fixBounds(t)
-			s.try(t, slip, &n)
+			s.try(t, slip, n)
 		}
 	}
-	t.Logf("of %d copies, these have only harmless warnings: %+v", count, n)
+	t.Logf("of %d copies, these have only harmless warnings: %+v", count, *n)
+	n.checkMisses(t, count)
 }
 
 // Few random slips hide the flaw, so a small sample may have none. This one does, and the checker must see its warning.

@@ -21,6 +21,9 @@ func (s *Summary) stateDoubts(g verify.Grounds, late *prove.Witness) {
 	if late != nil {
 		s.AddCommand(NoteRow, "outside this failure model, an invariant is violated if "+FaultsOf(late.Scenario), s.witness(late))
 	}
+	if g.SampledDoubts != nil {
+		s.Add(DetailsRow, "Runs were only sampled for %s, and none showed that mistake.", numeral.And(g.SampledDoubts))
+	}
 	doubts := g.Doubts
 	if mistake := doubts.Mistake(); mistake != nil {
 		s.withholdProofs()
@@ -40,6 +43,7 @@ func (s *Summary) stateDoubts(g verify.Grounds, late *prove.Witness) {
 
 // adviseComments adds the comment that accepts each doubt.
 func (s *Summary) adviseComments(doubts verify.Doubts, late *prove.Witness) {
+	doubts = withDistinctComments(doubts)
 	for i, d := range doubts[:min(len(doubts), listedDoubts)] {
 		advice := "resolve the warning, or if it is intended, add this comment to %s:"
 		if d.Code == verify.CodeVacuous {
@@ -55,6 +59,18 @@ func (s *Summary) adviseComments(doubts verify.Doubts, late *prove.Witness) {
 	if more := len(doubts) - listedDoubts; more > 0 {
 		s.Add(NextRow, "likewise for %s", numeral.Count(more, "more warning"))
 	}
+}
+
+// withDistinctComments omits each doubt that the comment for an earlier one accepts too.
+func withDistinctComments(doubts verify.Doubts) (list verify.Doubts) {
+	seen := map[[2]string]bool{}
+	for _, d := range doubts {
+		if comment := [2]string{d.Comment, d.Place()}; !seen[comment] {
+			seen[comment] = true
+			list = append(list, d)
+		}
+	}
+	return list
 }
 
 // FaultsOf lists the faults of a scenario in one line, without its inputs.

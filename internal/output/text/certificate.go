@@ -77,9 +77,7 @@ func Checked(w io.Writer, style Style, program string, source *datalog.Program, 
 		}
 	} else {
 		p.printf("no admissible faults violate the invariant of %s under %v\n", program, roles.WithRanges(c.Spec))
-		if source != nil && source.AcceptedDoubts != nil {
-			p.printf("  accepted doubts: %s\n", listed(source.AcceptedDoubts))
-		}
+		p.acceptedDoubts(source)
 	}
 	switch {
 	case c.Verdict == certify.Counterexample:

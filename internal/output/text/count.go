@@ -29,6 +29,7 @@ func Count(w io.Writer, style Style, s Subject, t *verify.Tally, chances []verif
 		p.printf("%s under %v: %s of %s violate the invariant (%s)\n", s.Name(), s.shown(t.Spec),
 			p.Paint(Bad, numeral.Grouped(bad)), numeral.CountBig(all, "admissible scenario"), percent(bad, all))
 	}
+	p.acceptedDoubts(s.Program)
 	switch {
 	case t.Owed.Nothing():
 		p.printf("%s %s.\n", p.Paint(Doubt, "!!! VACUOUS:"), s.Outcomes.DescribeVacuous(s.Program))

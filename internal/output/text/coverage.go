@@ -45,6 +45,7 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, detail Co
 		p.printf(" Each of %s deletes one part of it.", numeral.Count(len(r.Mutants), "mutant"))
 	}
 	p.printf("\n")
+	p.acceptedDoubts(s.Program)
 	file := ""
 	for _, mutants := range r.Clauses() {
 		if at := mutants[0].Clause.Pos; !detail.Brief {

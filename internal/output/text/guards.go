@@ -70,6 +70,7 @@ func (s Subject) attackCommand(m *coverage.Mutant, open bool) string {
 func (p *printer) largeCoverage(s Subject, r *coverage.Result, verbose bool) {
 	attacked := len(r.Attacked())
 	p.printf("%s is too large to verify each deletion, so it was only sampled.\n", s.Name())
+	p.acceptedDoubts(s.Program)
 	p.guards(s, r, verbose)
 	if verbose {
 		p.mutants("Undecided", r, func(m *coverage.Mutant) bool { return m.Status == coverage.Undecided })

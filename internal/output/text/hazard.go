@@ -14,6 +14,7 @@ import (
 func Hazard(w io.Writer, style Style, s Subject, r *verify.HazardReport) error {
 	p := &printer{Style: style, w: w}
 	p.printf("%s under %v: hazard analysis of the failure-free run (negation: %v)\n", s.Name(), s.shown(r.Spec), r.Negation)
+	p.acceptedDoubts(s.Program)
 	if r.Formula == "" { // a resource limit was exceeded first
 		p.printf("\n%s No result: %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason)
 		return p.err

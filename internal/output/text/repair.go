@@ -20,6 +20,7 @@ func Repair(w io.Writer, style Style, s Subject, r *repair.Result) error {
 	p := &printer{Style: style, w: w}
 	v := r.Verdict
 	p.printf("%s\n", v.Describe(s.Name()))
+	p.acceptedDoubts(s.Program)
 	switch {
 	case v.Kind == verify.Certified && r.Inconclusive() != "":
 		p.printf("There is no counterexample to repair, but the result is inconclusive: %s.\n", r.Inconclusive())

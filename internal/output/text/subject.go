@@ -74,3 +74,11 @@ func (s Subject) tuple(r datalog.RelID, args []datalog.Value) string {
 func (s Subject) onlyUnderFaults(owed verify.Owed) string {
 	return s.Outcomes.DescribeOnlyUnderFaults(s.Program, owed)
 }
+
+// acceptedDoubts adds a line to the headline of a result that has no claim, if the user has accepted doubts about its
+// program. That may be nil.
+func (p *printer) acceptedDoubts(program *datalog.Program) {
+	if program != nil && program.AcceptedDoubts != nil {
+		p.printf("  accepted doubts: %s\n", listed(program.AcceptedDoubts))
+	}
+}

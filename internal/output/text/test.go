@@ -41,6 +41,9 @@ func Tested(w io.Writer, style Style, f expect.Tested, include []string, verbose
 	default:
 		p.printf("%s  %s  %d of %s  %.3f s\n", p.Paint(Bad, "FAIL"), f.Name, f.Failed(), all, f.Elapsed().Seconds())
 	}
+	if f.Program != nil {
+		p.acceptedDoubts(f.Program.Datalog())
+	}
 	return p.err
 }
 

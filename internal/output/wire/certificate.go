@@ -17,6 +17,7 @@ type CheckCertificate struct {
 	Valid           bool            `json:"valid"`                       // whether the certificate proves its verdict
 	Reason          string          `json:"reason,omitempty"`            // why it is invalid
 	Inconclusive    string          `json:"inconclusive,omitempty"`      // why a valid certificate does not count today, and how to replace it
+	AcceptedDoubts  []string        `json:"accepted_doubts,omitempty"`   // the codes of --accept-doubt, also when the certificate was written
 	Verdict         verify.Kind     `json:"verdict,omitempty"`           // the proven verdict
 	Spec            *Spec           `json:"spec,omitempty"`              // the failure model covered
 	Outcomes        string          `json:"outcomes,omitempty"`          // required outcomes: all or failure-free
@@ -59,7 +60,7 @@ func ValidCertificate(p *datalog.Program, c *certify.Certificate, cnf, lrat *Wri
 	spec, owed := NewSpec(c.Spec, c.Nodes), !c.Vacuous
 	out := CheckCertificate{
 		Schema: Schema, Valid: true, Verdict: verify.Kind(c.Verdict), Spec: &spec, Outcomes: c.Outcomes, Invariant: c.Invariant,
-		OwedFailureFree: &owed, CNF: cnf, LRAT: lrat,
+		OwedFailureFree: &owed, CNF: cnf, LRAT: lrat, AcceptedDoubts: p.AcceptedDoubts,
 	}
 	if c.Verdict != certify.Counterexample {
 		return out, nil

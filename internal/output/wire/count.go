@@ -17,8 +17,9 @@ type Count struct {
 	Probabilities []Chance `json:"probabilities,omitempty"`
 	Diagram       Diagram  `json:"diagram"` // size of the decision diagram
 	Owed
-	Warnings []Diagnostic `json:"warnings"`  // warnings about the program
-	Elapsed  float64      `json:"elapsed_s"` // elapsed time in seconds
+	Warnings       []Diagnostic `json:"warnings"`                  // warnings about the program
+	AcceptedDoubts []string     `json:"accepted_doubts,omitempty"` // the codes of --accept-doubt
+	Elapsed        float64      `json:"elapsed_s"`                 // elapsed time in seconds
 }
 
 // ByFaults counts the scenarios with a given number of faults.

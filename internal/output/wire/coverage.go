@@ -24,8 +24,9 @@ type SpecCoverage struct {
 	LargerVerdict verify.Kind     `json:"larger_verdict,omitempty"` // the verdict on the unmodified spec at the larger bounds
 	// whether the original or a mutant fails only at the larger bounds
 	BoundsTooSmall bool         `json:"bounds_too_small"`
-	Warnings       []Diagnostic `json:"warnings"`  // warnings about the program
-	Elapsed        float64      `json:"elapsed_s"` // elapsed time in seconds
+	Warnings       []Diagnostic `json:"warnings"`                  // warnings about the program
+	AcceptedDoubts []string     `json:"accepted_doubts,omitempty"` // the codes of --accept-doubt
+	Elapsed        float64      `json:"elapsed_s"`                 // elapsed time in seconds
 }
 
 // CoveredInvariant names a mutant that violates an invariant.

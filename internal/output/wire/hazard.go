@@ -25,9 +25,10 @@ type Hazard struct {
 	Messages   []MessageRole `json:"messages"`
 	Executions int           `json:"executions"` // the number of concrete runs
 	Owed
-	Complete bool         `json:"complete"`         // whether all candidates were listed and run
-	Reason   string       `json:"reason,omitempty"` // the limit exceeded, if incomplete
-	Warnings []Diagnostic `json:"warnings"`         // warnings about the program
+	Complete       bool         `json:"complete"`                  // whether all candidates were listed and run
+	Reason         string       `json:"reason,omitempty"`          // the limit exceeded, if incomplete
+	Warnings       []Diagnostic `json:"warnings"`                  // warnings about the program
+	AcceptedDoubts []string     `json:"accepted_doubts,omitempty"` // the codes of --accept-doubt
 }
 
 // Outcome is a tuple that the invariant depends on in the failure-free run.

@@ -82,11 +82,12 @@ type Prove struct {
 	Witness *ProofWitness `json:"witness,omitempty"`
 	// the minimal counterexample under the bounds of the witness, unless minimization was cut short
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
-	StateBits      int             `json:"state_bits"`            // the number of state bits (latches) of the transition system; 0 if the search of interleaved steps has decided
-	Proof          []string        `json:"proof,omitempty"`       // with --show-proof: the inductive invariant
-	Certificate    *Written        `json:"certificate,omitempty"` // with --certificate: the file
-	Warnings       []Diagnostic    `json:"warnings"`              // warnings about the program
-	Elapsed        float64         `json:"elapsed_s"`             // elapsed time in seconds
+	StateBits      int             `json:"state_bits"`               // the number of state bits (latches) of the transition system; 0 if the search of interleaved steps has decided
+	Proof          []string        `json:"proof,omitempty"`          // with --show-proof: the inductive invariant
+	Certificate    *Written        `json:"certificate,omitempty"`    // with --certificate: the file
+	Warnings       []Diagnostic    `json:"warnings"`                 // warnings about the program
+	SampledDoubts  []string        `json:"sampled_doubts,omitempty"` // the mistakes that no run has shown, but that no complete search has excluded
+	Elapsed        float64         `json:"elapsed_s"`                // elapsed time in seconds
 	// the searches of the command, in the order in which they began
 	Searches []SearchWork `json:"searches,omitempty"`
 }
@@ -139,7 +140,7 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 		FailureFreeRounds: r.FailureFreeRounds,
 		Witness:           NewProofWitness(p, r.Witness, o.Nodes), Fragile: NewProofWitness(p, r.Fragile, o.Nodes),
 	}
-	out.Inconclusive = r.Inconclusive()
+	out.Inconclusive, out.SampledDoubts = r.Inconclusive(), r.SampledDoubts
 	if out.Inconclusive != "" {
 		out.Verdict = prove.Inconclusive
 	}
@@ -209,7 +210,7 @@ func leastBounds(r *prove.Result) map[string]int {
 // ValidProof returns the result for a valid certificate from molly prove.
 func ValidProof(p *datalog.Program, c *prove.Certificate, t *decide.Theorem) CheckCertificate {
 	out := CheckCertificate{
-		Schema: Schema, Valid: true, Verdict: verify.Certified, Spec: new(NewSpec(c.Spec, c.Nodes)),
+		Schema: Schema, Valid: true, Verdict: verify.Certified, Spec: new(NewSpec(c.Spec, c.Nodes)), AcceptedDoubts: p.AcceptedDoubts,
 		Outcomes: certify.AllOutcomes, Invariant: certify.InvariantOf(p),
 	}
 	if c.Recovery == prove.UnknownRecovery {

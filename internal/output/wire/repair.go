@@ -26,10 +26,11 @@ type Repair struct {
 	Loophole *Suggestion `json:"loophole,omitempty"`
 	// if there is a loophole, the checked properties that require progress
 	ProgressProperties []string       `json:"progress_properties,omitempty"`
-	Tried              int            `json:"tried"`     // the number of edits tried
-	Rejected           map[string]int `json:"rejected"`  // the number of rejected edits, by reason
-	Warnings           []Diagnostic   `json:"warnings"`  // warnings about the program
-	Elapsed            float64        `json:"elapsed_s"` // elapsed time in seconds
+	Tried              int            `json:"tried"`                     // the number of edits tried
+	Rejected           map[string]int `json:"rejected"`                  // the number of rejected edits, by reason
+	Warnings           []Diagnostic   `json:"warnings"`                  // warnings about the program
+	AcceptedDoubts     []string       `json:"accepted_doubts,omitempty"` // the codes of --accept-doubt
+	Elapsed            float64        `json:"elapsed_s"`                 // elapsed time in seconds
 }
 
 // Suggestion is an edit after which the spec is certified.

@@ -20,11 +20,12 @@ type Test struct {
 
 // TestFile is a file with its expectations.
 type TestFile struct {
-	File         string              `json:"file"`         // the file's name
-	OK           bool                `json:"ok"`           // all its expectations hold
-	Errors       []Diagnostic        `json:"errors"`       // errors in the program or its expectations
-	Warnings     []Diagnostic        `json:"warnings"`     // warnings about the program
-	Expectations []TestedExpectation `json:"expectations"` // the well-formed expectations
+	File           string              `json:"file"`                      // the file's name
+	OK             bool                `json:"ok"`                        // all its expectations hold
+	Errors         []Diagnostic        `json:"errors"`                    // errors in the program or its expectations
+	Warnings       []Diagnostic        `json:"warnings"`                  // warnings about the program
+	AcceptedDoubts []string            `json:"accepted_doubts,omitempty"` // the codes of --accept-doubt
+	Expectations   []TestedExpectation `json:"expectations"`              // the well-formed expectations
 }
 
 // Expectation is an expected verdict stated in a comment.
@@ -72,7 +73,10 @@ func newExpectation(e expect.Expectation) Expectation {
 func NewTest(list []expect.Tested, traces []*replay.Result) Test {
 	j := Test{Schema: Schema, OK: true, Files: []TestFile{}}
 	for _, f := range list {
-		file := TestFile{f.Name, f.OK() && f.Held() == len(f.Results), Diagnostics(f.Errors), Diagnostics(f.Warnings), []TestedExpectation{}}
+		file := TestFile{f.Name, f.OK() && f.Held() == len(f.Results), Diagnostics(f.Errors), Diagnostics(f.Warnings), nil, []TestedExpectation{}}
+		if f.Program != nil {
+			file.AcceptedDoubts = f.Program.Datalog().AcceptedDoubts
+		}
 		for _, x := range f.Results {
 			e := TestedExpectation{
 				Expectation: newExpectation(x.Expectation), Recovery: x.Recovery, Settle: x.Settle, Caps: x.Caps.String(),

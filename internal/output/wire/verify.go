@@ -99,9 +99,10 @@ type Verify struct {
 	// with --look-further, a violation of a never rule under the shortest delay that was found to have one
 	Margin *ProofWitness `json:"margin,omitempty"`
 	// the verdict on each invariant and reachability claim
-	Properties []PropertyVerdict `json:"properties,omitempty"`
-	Warnings   []Diagnostic      `json:"warnings"`  // warnings about the program
-	Elapsed    float64           `json:"elapsed_s"` // search time in seconds
+	Properties    []PropertyVerdict `json:"properties,omitempty"`
+	Warnings      []Diagnostic      `json:"warnings"`                 // warnings about the program
+	SampledDoubts []string          `json:"sampled_doubts,omitempty"` // the mistakes that no run has shown, but that no complete search has excluded
+	Elapsed       float64           `json:"elapsed_s"`                // search time in seconds
 	// the searches of the command, in the order in which they began
 	Searches []SearchWork `json:"searches,omitempty"`
 }
@@ -171,7 +172,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 		JudgedAt: judgedAt(p), Unseen: newUnseen(p, v.Unseen), Owed: newOwed(v.Vacuous, v.Owed.First), Complete: v.Complete,
 		MinimalUntil: v.MinimalUntil, Partial: newPartial(v.Partial),
 		Warnings: []Diagnostic{}, Properties: newProperties(p, v),
-		Inconclusive: v.Inconclusive(), OnlyClaims: v.OnlyClaims,
+		Inconclusive: v.Inconclusive(), OnlyClaims: v.OnlyClaims, SampledDoubts: v.SampledDoubts,
 	}
 	if v.Scenarios != nil {
 		out.Scenarios = digits(v.Scenarios)
