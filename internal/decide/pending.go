@@ -39,12 +39,15 @@ func (a *Answer) Bounded() Problem {
 	return p
 }
 
-// MistakesWork returns the work for the search for mistakes such as races, which is that of the answer itself or one unit.
+// MistakesWork returns the work for the search for mistakes such as races: that of the answer itself, but at least one
+// unit. A correct spec often uses it all, so a slow answer allows only half.
 func (a *Answer) MistakesWork() meter.Work {
+	const slow = 2 * meter.Second
+	work := a.spent
 	if a.Verdict != nil {
-		return max(a.Verdict.Work, meter.Second)
+		work = a.Verdict.Work
 	}
-	return max(a.spent, meter.Second)
+	return max(meter.Second, min(work, slow), work/2)
 }
 
 // DeadRulesWork returns the work of the proof, and whether the caller shows the rules that it never fires.
