@@ -14,6 +14,7 @@ import (
 
 	"molly"
 	"molly/dedalus"
+	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
 	"molly/internal/dev/bundled"
 	"molly/internal/dev/volume"
@@ -146,7 +147,11 @@ func (s *subject) verify(t testing.TB, overlay map[string]string, effort int) (*
 // doubts lists the codes of all that Molly knows against a pass.
 func doubts(q *molly.Question, v *molly.Verdict) []string {
 	list := q.Warnings()
+	sends := slices.ContainsFunc(q.Datalog().Rules, func(r datalog.Rule) bool { return r.Timing == datalog.Asynchronous })
 	for _, w := range v.Warnings {
+		if w.Code == "silent-node" && !sends {
+			continue // the spec is about one node's disk
+		}
 		list = append(list, dedalus.Diagnostic{Severity: dedalus.Warning, Code: w.Code, Pos: w.Pos})
 	}
 	codes := doubtful(q.Program.Unignored(list))
