@@ -168,13 +168,15 @@ func (ig *Ignore) attach(clauses []extent) {
 }
 
 // ignores reports whether the comment suppresses a diagnostic. Any file-ignore can suppress one
-// without a position.
+// without a position, except that an included file does not know the network of the spec.
 func (ig Ignore) ignores(d Diagnostic) bool {
 	// A premise without a match is the usual reason why a rule is unreachable.
 	covered := d.Code == ig.Code || (d.Code == report.CodeNoMatch && ig.Code == "unreachable")
 	switch {
 	case d.Severity != Warning || !covered:
 		return false
+	case d.Code == "late-message":
+		return ig.Whole && ig.named
 	case ig.Whole:
 		return d.Pos.File == ig.Pos.File || !d.Pos.IsValid()
 	}

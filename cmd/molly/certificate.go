@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -20,7 +21,9 @@ import (
 type certificate struct {
 	file    string // "" if the flag is not set
 	bytes   int
-	partial bool  // it has only the never invariants
+	partial bool // it has only the never invariants
+	// further has the proofs by which the result covers late messages. The file lacks them.
+	further []prove.NetworkProof
 	err     error // why no certificate was written
 }
 
@@ -57,8 +60,9 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 	if c.withhold(e, r.Grade() == verify.GradeInconclusive) {
 		return nil
 	}
-	if r.Choice.WholeProof() != nil {
-		c.save(r.Choice.WholeProof().Certificate(e.Source().Program).Bytes())
+	if proof := r.Choice.WholeProof(); proof != nil {
+		c.save(proof.Certificate(e.Source().Program).Bytes())
+		c.further = proof.Network.Proofs
 		return nil
 	}
 	p := terminal.NewProgress(e.Stderr, 0)
@@ -78,6 +82,7 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 // writeProof writes the certificate of a proof or, if only they are proved, of its never invariants.
 func (c *certificate) writeProof(e *session, r *prove.Result) {
 	source, names := e.Source(), r.ProvedInvariants()
+	c.further = r.Network.Proofs
 	switch {
 	case c.file == "":
 	case r.OnlySafety != nil && len(names) == len(decide.NeverNames(e.Datalog())):
@@ -112,7 +117,30 @@ func (c *certificate) json() *wire.Written {
 	if c.file != "" && c.err != nil {
 		return &wire.Written{File: c.file, Reason: text.NoCertificate(c.err)}
 	}
-	return wire.NewWritten(c.file, c.bytes)
+	written := wire.NewWritten(c.file, c.bytes)
+	if written != nil {
+		written.OnlyPunctual = c.further != nil
+	}
+	return written
+}
+
+// print prints the outcome, and the parts of the result that the file lacks. It prints nothing without --certificate.
+func (c *certificate) print(t *tool, subject text.Subject) error {
+	if c.file == "" {
+		return nil
+	}
+	err := text.Certificate(&t.Out, t.style, subject, text.File{Name: c.file, Bytes: c.bytes}, c.err)
+	if c.err == nil && c.partial {
+		fmt.Fprintln(&t.Out, "It covers only the never invariants.")
+	}
+	if c.err == nil && c.further != nil {
+		network := "--async"
+		if c.further[0].Spec.Reliable {
+			network += "=reliable"
+		}
+		fmt.Fprintf(&t.Out, "It covers only messages that take one round; to certify any delay, add %s.\n", network)
+	}
+	return err
 }
 
 // checkInvariants rejects --certificate together with --invariant, because a bounded certificate

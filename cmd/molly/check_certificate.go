@@ -191,10 +191,15 @@ func (t *tool) checkUnbounded(ctx context.Context, k *certificateCheck, program 
 	if c.Omitted(p) != nil {
 		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
 	}
-	theorem := decide.OfCertificate(t.Context(), p, c)
+	theorem := decide.OfCertificate(t.Context(), p, c, k.statesTiming(program))
 	return t.accept(k, read, "prove", wire.ValidProof(p, c, theorem), func() error {
 		return text.CheckedProof(&t.Out, t.style, program.Name(), p, c, theorem)
 	})
+}
+
+// statesTiming reports whether the directive or a flag has chosen how late messages can be.
+func (k *certificateCheck) statesTiming(program *molly.Program) bool {
+	return program.WithGiven(k.spec.Settings()).StatesTiming()
 }
 
 // checkBounded is check-certificate for a certificate from verify.

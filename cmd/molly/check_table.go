@@ -88,7 +88,8 @@ func (t *tool) checkCell(
 	case k.settle || k.asked:
 		cell.misses = k.checkRequest(read.Program.Datalog(), cell.proof, cell.program.ExpandRoles(k.spec.Settings()))
 	}
-	cell.theorem = decide.OfCertificate(ctx, cell.program.Datalog(), cell.proof)
+	variesDelay := slices.ContainsFunc(all.Axes, func(a grid.Axis) bool { return a.Kind == grid.Delay })
+	cell.theorem = decide.OfCertificate(ctx, cell.program.Datalog(), cell.proof, variesDelay || k.statesTiming(program))
 	return cell, nil
 }
 

@@ -228,14 +228,10 @@ func (f *proveFlags) print(e *session, a *proving.Attempt) error {
 	}
 	proof := a.Proof
 	proof.Why.Verbose = f.verbose && proof.Verdict != prove.Counterexample
-	err := text.Prove(&e.Out, e.style, e.Subject(), proof)
-	if err == nil && c.file != "" {
-		err = text.Certificate(&e.Out, e.style, e.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
+	if err := text.Prove(&e.Out, e.style, e.Subject(), proof); err != nil {
+		return err
 	}
-	if c.partial && c.err == nil {
-		fmt.Fprintln(&e.Out, "It covers only the never invariants.")
-	}
-	return err
+	return c.print(e.tool, e.Subject())
 }
 
 func (f *proveFlags) code(ctx context.Context, proof text.Proof) int {

@@ -72,6 +72,11 @@ func (r *tableRun) run(c *cobra.Command) error {
 			r.certificate.err = errors.New("the spec has no invariant")
 		} else if r.certificate.err == nil {
 			r.certificate.save(file)
+			for _, cell := range r.table.Cells {
+				if cell.Verdict == grid.Proved {
+					r.certificate.further = append(r.certificate.further, cell.Proof.Network.Proofs...)
+				}
+			}
 		}
 	}
 	shown, cancel := process.Late(ctx)
@@ -243,7 +248,7 @@ func (r *tableRun) print(ctx context.Context) error {
 	}
 	if c, p := r.certificate, r.program; c.file != "" {
 		subject := text.Subject{Files: p.Files, Include: p.Include, Define: r.table.CheckDefinitions(p)}
-		if err := text.Certificate(&r.Out, r.style, subject, text.File{Name: c.file, Bytes: c.bytes}, c.err); err != nil {
+		if err := c.print(r.tool, subject); err != nil {
 			return err
 		}
 	}

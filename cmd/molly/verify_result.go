@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 
 	"molly/dedalus"
@@ -96,9 +97,10 @@ func (r *report) document(ctx context.Context) (*wire.Verify, error) {
 	out.Certificate, out.Warnings = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings))
 	further := r.further(ctx)
 	if further != nil {
-		out.Margin = wire.NewProofWitness(r.Datalog(), further.Margin, r.Nodes)
+		out.Margin = wire.NewLateRun(r.Datalog(), further.Margin, r.Nodes)
 	}
 	if further != nil && further.Answer != nil {
+		out.Fragile = cmp.Or(out.Fragile, wire.NewLateRun(r.Datalog(), further.LateRun(), r.Nodes))
 		out.Further = verification.Reach(r.Subject(), further.Answer)
 		if further.Grown == nil && further.Err == nil {
 			out.Further.Claim = verification.Claim(r.Subject(), further.Answer.Claim())
@@ -118,10 +120,10 @@ func (r *report) text(ctx context.Context) error {
 	} else if err == nil {
 		err = r.verdictText(ctx)
 	}
-	if c := r.certificate; err == nil && c.file != "" {
-		err = text.Certificate(&r.Out, r.style, r.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
+	if err != nil {
+		return err
 	}
-	return err
+	return r.certificate.print(r.tool, r.Subject())
 }
 
 // verdictText prints the verdict. Its headline reaches the user before the cause of a counterexample is

@@ -44,7 +44,7 @@ type Problem struct {
 	fallsBack bool       // see [Verify]
 	// onlyViolations skips vacuity and claims.
 	onlyViolations bool
-	discardsProofs bool // a proof only ends the search; see [Margin]
+	discardsProofs bool // a proof only ends the search; see [Seek]
 	beyondGiven    bool // the user has given the bounds of Spec; see [Further]
 	leastRounds    int  // for which a run is followed before it counts as stuck; see [scheduler.misjudged]
 }
@@ -168,6 +168,8 @@ type Answer struct {
 	// Warnings is nil until package doubt has settled the answer. It then has all that no comment ignores.
 	Warnings dedalus.Diagnostics
 
+	network prove.Network // see [Answer.SetNetwork]
+
 	seeksDeadRules bool       // see DeadRulesWork
 	proofWork      meter.Work // likewise
 
@@ -184,14 +186,6 @@ type Answer struct {
 type Vacuity struct {
 	Text string
 	Pos  datalog.Position // of the rule or premise that it blames
-}
-
-// Fragile returns the violation of [Answer.SampleNetwork], or nil. The answer may be nil.
-func (a *Answer) Fragile() *prove.Witness {
-	if proof := a.WholeProof(); proof != nil {
-		return proof.Fragile
-	}
-	return nil
 }
 
 // RunBounds returns the bounds of the verdict or, if it has none, bounds that admit its witnesses.

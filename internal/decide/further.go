@@ -41,6 +41,10 @@ func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(stri
 	s := newScheduler(p)
 	s.status.send = progress
 	s.prover.recovery = SkipRecovery
+	return s.searchBriefly(ctx, work)
+}
+
+func (s *scheduler) searchBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
 	return s.probeBriefly(ctx, work*runsPart/(runsPart+1))
 }
 

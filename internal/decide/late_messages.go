@@ -1,132 +1,237 @@
 package decide
 
 import (
-	"cmp"
 	"context"
-	"maps"
+	"fmt"
 	"slices"
-	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/failure"
-	"molly/hazard/solver"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	"molly/internal/runs/random"
-	"molly/verify"
+	"molly/internal/decide/claim"
 	"molly/verify/prove"
 )
 
-// A proof covers the delays of its failure model. This file searches briefly on slower networks: because the user has
-// not chosen one, or to find the margin of the chosen one.
+// A proof covers the delays of its failure model. This file has the two reasons to search slower networks: the user has
+// not chosen one, or wants the margin of the chosen one. The search itself is in late_search.go.
 
 const (
 	// networkPart divides the work of a proof, for the test of an unstated network.
 	networkPart = 4
+	// testsPerTable is the number of tests whose least work the cells of a table share.
+	testsPerTable = 2
+	// delaysPart divides the work of that test, for the finite delays that precede an unbounded one.
+	delaysPart = 3
+	// narrowingWork multiplies it, for the search of a shorter delay. There is no pass to wait for by then.
+	narrowingWork = 4
 	// fallbackDelay replaces unbounded delays if the forms of a spec rule those out.
 	fallbackDelay = 6
-	// widestMargin is the most rounds that are added to a stated delay.
+	// widestMargin is the most rounds that a search of finite delays adds to the stated one.
 	widestMargin = 32
-	// marginSearches divides the work for the margin.
-	marginSearches = 3
 )
 
-// SampleNetwork tests the never invariants of the answer's proof with late messages, unless the proof covers those. It
-// sets the proof's Fragile or SampledDelays. A reliable network neither loses nor duplicates messages. The error is the
-// context's.
-func (a *Answer) SampleNetwork(ctx context.Context, proof *prove.Result, reliable bool) error {
-	p, applies := a.Asked.neverAlone()
-	isOpen := a.Asked.OpenEOT && a.Asked.OpenEFF && !a.Asked.beyondGiven
-	if !applies || !isOpen || p.Spec.Async || p.Spec.Delay > 0 || proof.Extent(a.Asked.Program).AnyNetwork {
-		return nil
+type tableCells struct{}
+
+// SharingNetworkWork returns a context in which the cells of a table divide one budget for [Answer.TestNetwork]. Each
+// has an equal part, so that no result depends on the order of the cells.
+func SharingNetworkWork(ctx context.Context, cells int) context.Context {
+	return context.WithValue(ctx, tableCells{}, cells)
+}
+
+// NetworkWork returns the work for one slower network in [Answer.TestNetwork].
+func (a *Answer) NetworkWork(ctx context.Context) meter.Work {
+	least := meter.Second
+	if cells, _ := ctx.Value(tableCells{}).(int); cells > testsPerTable {
+		least = least * testsPerTable / meter.Work(cells)
+	}
+	if a.Asked.beyondGiven { // the user has a verdict, and waits only for a note
+		least /= 2
+	}
+	if a.Attempt == nil && a.Whole() == nil { // the searches for the other proofs may have used up the effort
+		b := budget{effort: workOf(a.Effort), spent: a.spent}
+		least = min(least, max(b.left()/2, b.effort/sparePart))
+	}
+	return max(least, a.proofWork/networkPart)
+}
+
+// TestNetwork searches with late messages for a failure of the invariants that the answer has theorems about, unless
+// those cover delays. Without such a run, it returns the answers that prove some of them for any delay. A reliable
+// network neither loses nor duplicates single messages.
+func (a *Answer) TestNetwork(ctx context.Context, reliable bool) (run *prove.LateRun, proved []*Answer) {
+	names, applies := a.punctualInvariants()
+	if !applies {
+		return nil, nil
 	}
 	ctx, end := worktrace.Begin(ctx, "late messages")
 	defer end()
-	proved, work := false, max(meter.Second, a.proofWork/networkPart)
-	for _, spec := range slowerNetworks(p.Spec, reliable) {
-		p.Spec = spec
-		found, isProved, err := p.briefViolation(ctx, work)
-		if err != nil {
+	p, work := a.Asked, a.NetworkWork(ctx)
+	s, networks := newLateSearch(p, names, true), p.slowerNetworks(reliable)
+	// Without a timeout, a long finite delay is only a costly way to reorder messages.
+	widest := 1
+	if measuresTime(p.Program) {
+		widest = widestMargin
+	}
+	s.searchDelays(ctx, widest, work/delaysPart)
+	if s.run == nil {
+		proved = s.searchNetworks(ctx, networks, work)
+	}
+	if s.run == nil {
+		if a.Attempt != nil && !a.Attempt.Options.Settle {
+			for _, further := range proved {
+				further.proveWithLateCrashes(ctx, work/2)
+			}
+		}
+		return nil, proved
+	}
+	if !HasDuplicate(s.run.Scenario) {
+		s.searchDelays(ctx, max(widestMargin, s.run.Spec.Delay), narrowingWork*work)
+	}
+	s.run.Settings = advisedNetwork(p.Program, s.run, networks[0])
+	return s.run, nil
+}
+
+// proveWithLateCrashes tries to replace a proof in which crashes stop, because by default molly prove does not assume that.
+func (a *Answer) proveWithLateCrashes(ctx context.Context, work meter.Work) {
+	o := ProofOptions(a.Asked)
+	if !o.Settle {
+		return
+	}
+	ctx, cancel := meter.WithLimit(ctx, work)
+	defer cancel()
+	o.Settle, o.Eventually = false, lacksRecovery(a.WholeProof())
+	if r, _ := prove.Prove(ctx, a.Asked.Program, o); r.Verdict == prove.Proved { // a limit leaves the weaker proof
+		a.Theorems = []*Theorem{a.Asked.state(&Theorem{Proof: r, Decided: r.Properties})}
+	}
+}
+
+// statements returns all theorems of an answer, including those of its proof attempt.
+func (a *Answer) statements() []*Theorem {
+	list := slices.Clone(a.Theorems)
+	if r := a.Attempt; r != nil && r.Verdict == prove.Proved {
+		list = append(list, Stated(a.Asked.Program, r))
+	} else if r != nil {
+		list = append(list, PartsProved(a.Asked.Program, r)...)
+	}
+	if a.Instances != nil {
+		list = append(list, a.Instances.Theorems...)
+	}
+	return list
+}
+
+// punctualInvariants returns the invariants of the theorems that cover no delay. The default invariant has no name.
+func (a *Answer) punctualInvariants() (names []string, applies bool) {
+	p := a.Asked
+	if p.Program.OnlyClaims() || !claim.SendsToOthers(p.Program, p.Nodes) {
+		return nil, false
+	}
+	for _, t := range a.statements() {
+		if spec := t.Claim.Extent().Spec; spec.Async || spec.Delay > 0 {
 			continue
 		}
-		proof.Fragile, proved = cmp.Or(found, proof.Fragile), isProved && spec.Async
-		if spec.Reliable || found == nil || !HasDuplicate(found.Scenario) { // otherwise a late message may suffice
-			break
+		applies = applies || p.Program.JudgesPersistence()
+		for _, q := range p.Program.Invariants() {
+			isAboutAll := t.Goal == Everything && !t.Smaller
+			if (isAboutAll || t.Covers(q.Name)) && !slices.Contains(names, q.Name) {
+				names = append(names, q.Name)
+			}
 		}
 	}
-	if w := proof.Fragile; w != nil && !slices.ContainsFunc(w.Scenario, isOfNetwork) { // it only exceeds a cap of the proof
-		proof.Fragile = nil
-	} else if w != nil {
-		w.MayDuplicate = !reliable
-	}
-	proof.SampledDelays = proof.Fragile == nil && !proved
-	if whole := a.Whole(); whole != nil {
-		a.Asked.state(whole)
-	}
-	return context.Cause(ctx)
+	return names, applies || names != nil
 }
 
-// slowerNetworks lists the failure models with late messages, the widest first.
-func slowerNetworks(spec failure.Spec, reliable bool) (list []failure.Spec) {
-	if !reliable {
-		list = append(list, spec.WithAsync())
+// SetNetwork records what is known about late messages, and states every theorem again.
+func (a *Answer) SetNetwork(n prove.Network) {
+	a.network = n
+	for _, t := range a.Theorems {
+		t.Proof.Network = n
+		a.Asked.state(t)
 	}
-	once := spec.WithAsync()
-	once.Reliable = true
-	spec.Delay = fallbackDelay
-	return append(list, once, spec)
-}
-
-// HasDuplicate reports whether a message of an asynchronous scenario arrives more often than it is sent.
-func HasDuplicate(sc failure.Scenario) bool {
-	surplus := map[string]int{}
-	for _, f := range sc {
-		message, _, _ := strings.CutLast(f.Flag(), "@")
-		if f.Kind == failure.Arrive {
-			surplus[message]++
-		} else if f.Kind == failure.Lose {
-			surplus[message]--
+	if r := a.Attempt; r != nil {
+		r.Network = n
+		if r.OnlyProgress != nil {
+			r.OnlyProgress.Network = n
 		}
 	}
-	return slices.ContainsFunc(slices.Collect(maps.Values(surplus)), func(n int) bool { return n > 0 })
+	if a.Instances != nil {
+		a.Instances.SetNetwork(n)
+	}
 }
 
-func isOfNetwork(f failure.Fault) bool {
-	return slices.Contains([]failure.Kind{failure.Late, failure.Lose, failure.Arrive, failure.Hold}, f.Kind)
-}
+// Network returns the argument of [Answer.SetNetwork].
+func (a *Answer) Network() prove.Network { return a.network }
 
-// Margin returns a violation of a never invariant under the shortest delay that it finds to have one, or nil. It applies
-// if the problem has a finite delay, and its protocol measures time.
-func Margin(ctx context.Context, p Problem, work meter.Work) (shortest *prove.Witness) {
-	p, applies := p.neverAlone()
-	if !applies || p.Spec.Async || !measuresTime(p.Program) {
+// LateRun returns the run of [Answer.TestNetwork], or nil. The answer may be nil.
+func (a *Answer) LateRun() *prove.LateRun {
+	if a == nil {
 		return nil
 	}
-	p.discardsProofs = true
-	var spent meter.Work
-	ctx, end := worktrace.Begin(meter.Counting(ctx, &spent), "longer delays")
-	defer end()
-	stated, passed := p.Spec.Delay, p.Spec.Delay
-	for spent < work && ctx.Err() == nil {
-		p.Spec.Delay = passed + max(passed-stated, 1)
-		if shortest != nil {
-			p.Spec.Delay = (passed + shortest.Spec.Delay) / 2
-		}
-		if p.Spec.Delay == passed || p.Spec.Delay > stated+widestMargin {
-			break
-		}
-		switch found, _, err := p.briefViolation(ctx, min(work-spent, work/marginSearches)); {
-		case err != nil:
-			return shortest
-		case found == nil:
-			passed = p.Spec.Delay
-		case !slices.ContainsFunc(found.Scenario, isOfNetwork): // it only needs a longer run
-			return nil
-		default:
-			shortest = found
-		}
+	return a.network.Late
+}
+
+// slowerNetworks lists the failure models with unbounded delays that suit a program. The first is the one to adopt.
+func (p Problem) slowerNetworks(reliable bool) (list []failure.Spec) {
+	own := p.unbounded(nil).Spec
+	once := own
+	once.Async, once.Reliable = true, true
+	if own.FIFO {
+		once.NoLoss, once.Twice = true, false
 	}
-	return shortest
+	switch {
+	case reliable:
+		list = []failure.Spec{once}
+	case own.MaxFaults > 0: // only a reliable network counts a delay as one fault
+		list = []failure.Spec{once, own.AddAsync()}
+	default:
+		list = []failure.Spec{own.WithAsync(), once}
+	}
+	list = slices.DeleteFunc(list, func(spec failure.Spec) bool {
+		_, err := p.Program.WithFaults(p.Nodes, spec)
+		return err != nil || spec.Validate(len(p.Nodes)) != nil
+	})
+	if len(list) == 0 {
+		own.Delay = fallbackDelay
+		return []failure.Spec{own}
+	}
+	return list
+}
+
+// advisedNetwork returns the settings under which the author should fix the protocol. They admit the run. No timeout
+// survives an unbounded delay, so a protocol that measures time gets the delay of the run.
+func advisedNetwork(p *datalog.Program, run *prove.LateRun, widest failure.Spec) string {
+	spec := widest
+	needsDelay := run.Spec.Delay > 0 && (measuresTime(p) || !widest.Async)
+	if needsDelay || (run.Spec.Async && !run.Spec.Reliable) {
+		spec = run.Spec
+	}
+	switch {
+	case !spec.Async:
+		return fmt.Sprint("delay=", spec.Delay)
+	case !spec.Reliable:
+		return "async=yes"
+	case len(run.Scenario.Of(failure.Omission)) == 0:
+		return "async=reliable"
+	case spec.FIFO: // that network has no omissions
+		return fmt.Sprint("delay=", run.Spec.Delay)
+	}
+	return "async=reliable loss=yes"
+}
+
+// Margin returns a run that fails under the shortest delay that it finds to have one, or nil. It applies if the problem
+// has a finite delay, and its protocol measures time. proved means that the stated delay has a proof.
+func Margin(ctx context.Context, p Problem, proved bool, work meter.Work) *prove.LateRun {
+	if p.Spec.Async || !measuresTime(p.Program) || p.Program.OnlyClaims() || !claim.SendsToOthers(p.Program, p.Nodes) {
+		return nil
+	}
+	ctx, end := worktrace.Begin(ctx, "longer delays")
+	defer end()
+	var names []string
+	for _, q := range p.Program.Invariants() {
+		names = append(names, q.Name)
+	}
+	s := newLateSearch(p, names, proved)
+	s.searchDelays(ctx, p.Spec.Delay+widestMargin, work)
+	return s.run
 }
 
 // measuresTime reports whether a rule of the protocol has a timeout, or reads a clock.
@@ -137,57 +242,4 @@ func measuresTime(p *datalog.Program) bool {
 			return l.Kind == datalog.Positive && l.Atom.Relation == p.Now && l.Atom.Args[1].Kind == datalog.Variable
 		})
 	})
-}
-
-// neverAlone returns the problem of the never invariants without bounds, if there are any and the protocol has messages.
-func (p Problem) neverAlone() (_ Problem, applies bool) {
-	names := NeverNames(p.Program)
-	sends := slices.ContainsFunc(p.Program.Rules, func(r datalog.Rule) bool { return r.Timing == datalog.Asynchronous })
-	if names == nil || !sends {
-		return p, false
-	}
-	alone := Problem{OpenEOT: true, OpenEFF: true}
-	alone.Program, _ = p.Program.Select(names...) // the names are its own
-	alone.Options = verify.Options{Spec: p.Spec, Nodes: p.Nodes, MaxFacts: p.MaxFacts, Seed: p.Seed}
-	alone.Spec.EOT, alone.Spec.EFF, alone.Spec.CrashUntil, alone.Spec.Inputs = 1, 0, 0, nil
-	return alone, true
-}
-
-// briefViolation returns a shrunk violation of a problem from [Problem.neverAlone], or nil. It fails if the failure model
-// does not suit the program, or if a run has an error.
-func (p Problem) briefViolation(ctx context.Context, work meter.Work) (_ *prove.Witness, proved bool, err error) {
-	if err := p.Spec.Validate(len(p.Nodes)); err != nil {
-		return nil, false, err
-	}
-	a, err := Briefly(ctx, p, work, nil)
-	if err != nil {
-		return nil, false, err
-	}
-	v := a.Verdict
-	if v == nil || v.Kind != verify.Counterexample {
-		return nil, a.WholeProof() != nil, nil
-	}
-	w := p.smallest(ctx, &prove.Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario}, work/2)
-	w.Violated, _, err = p.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario)
-	return w, false, err
-}
-
-// smallest removes the needless faults of a violation and, if some work suffices, finds one with the fewest.
-func (p Problem) smallest(ctx context.Context, w *prove.Witness, work meter.Work) *prove.Witness {
-	ctx, cancel := meter.WithLimit(ctx, work)
-	defer cancel()
-	if small, err := random.Shrink(ctx, p.Program, p.options(w.Spec), w.Scenario, random.Fit{EOT: true, EFF: true}); err == nil {
-		w = &prove.Witness{Spec: small.Spec, Scenario: small.Scenario}
-	}
-	if w.Scenario.Size() <= 1 {
-		return w
-	}
-	o := p.options(w.Spec)
-	o.Spec.EOT += reactionRounds // one fault can take longer than several
-	o.Spec.EFF, o.Spec.Inputs = o.Spec.EOT, nil
-	o.Earliest, o.Solver = true, solver.CDCL
-	if v, err := verify.Verify(ctx, p.Program, o); err == nil && v.Kind == verify.Counterexample && v.Findings[0].Scenario.Size() < w.Scenario.Size() {
-		return &prove.Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario}
-	}
-	return w
 }

@@ -2,7 +2,9 @@ package decide
 
 import (
 	"context"
+	"slices"
 
+	"molly/dedalus/datalog"
 	"molly/verify"
 )
 
@@ -15,8 +17,8 @@ const longerEffort = 2
 // borrowRun searches for a violation of never without the given bounds, and accepts it if they admit it.
 func (s *scheduler) borrowRun(ctx context.Context) (found bool) {
 	given := s.problem.asked
-	open, _ := given.neverAlone()
-	open.onlyViolations = true
+	open := given.unbounded(NeverNames(given.Program))
+	open.Spec.CrashUntil = 0
 	a, err := Decide(ctx, open, OnlyRuns(longerEffort))
 	if err != nil || a.Verdict.Kind != verify.Counterexample || s.known.simulated != nil {
 		return false
@@ -38,6 +40,15 @@ func (s *scheduler) borrowRun(ctx context.Context) (found bool) {
 
 // borrows reports whether [scheduler.borrowRun] applies.
 func (s *setup) borrows() bool {
-	_, applies := s.asked.neverAlone()
-	return applies && !s.IsOpen() && s.drawsRuns() && s.Spec.EFF > 1
+	sends := slices.ContainsFunc(s.Program.Rules, func(r datalog.Rule) bool { return r.Timing == datalog.Asynchronous })
+	return sends && NeverNames(s.Program) != nil && !s.IsOpen() && s.drawsRuns() && s.Spec.EFF > 1
+}
+
+// unbounded returns the search for violations of some invariants, without bounds. No names stand for all.
+func (p Problem) unbounded(names []string) Problem {
+	alone := Problem{OpenEOT: true, OpenEFF: true, onlyViolations: true}
+	alone.Program, _ = p.Program.Select(names...) // the names are its own
+	alone.Options = verify.Options{Spec: p.Spec, Nodes: p.Nodes, Outcomes: p.Outcomes, MaxFacts: p.MaxFacts, Seed: p.Seed}
+	alone.Spec.EOT, alone.Spec.EFF, alone.Spec.Inputs = 1, 0, nil
+	return alone
 }

@@ -54,9 +54,12 @@ func Conjecture(p *datalog.Program, o prove.Options) *Theorem {
 	return Stated(p, &prove.Result{Options: o})
 }
 
-// OfCertificate returns the theorem of a valid certificate. It is about only the properties that the certificate has.
-func OfCertificate(ctx context.Context, p *datalog.Program, c *prove.Certificate) *Theorem {
-	return Stated(c.Select(p), c.Result(ctx, p))
+// OfCertificate returns the theorem of a valid certificate. It is about only the properties that the certificate has,
+// and only about its own network. statesTiming means that the user has chosen that network.
+func OfCertificate(ctx context.Context, p *datalog.Program, c *prove.Certificate, statesTiming bool) *Theorem {
+	proof := c.Result(ctx, p)
+	proof.Network.Stated = statesTiming
+	return Stated(c.Select(p), proof)
 }
 
 // PartsProved returns the theorems about safety and about progress of an attempt that has no proof of both.
@@ -76,7 +79,8 @@ func PartsProved(p *datalog.Program, r *prove.Result) (list []*Theorem) {
 
 // safetyOf returns the theorem about the never invariants that an attempt has proved, without its claim.
 func safetyOf(r *prove.Result) *Theorem {
-	proof := &prove.Result{Options: r.Options, Safety: r.Safety, OnlySafety: r.OnlySafety, FailureFreeRounds: r.FailureFreeRounds}
+	proof := &prove.Result{Options: r.Options, Safety: r.Safety, OnlySafety: r.OnlySafety, Network: r.Network}
+	proof.FailureFreeRounds = r.FailureFreeRounds
 	t := &Theorem{Goal: Safety, Properties: r.ProvedInvariants(), Proof: proof}
 	t.Decided = t.among(r.Safety)
 	return t

@@ -22,19 +22,6 @@ type Witness struct {
 	Loop Loop
 	// PartialLoop means that only the part of the state that sustains the violation repeats.
 	PartialLoop bool
-	// MayDuplicate is set for a run with late messages if the user has not ruled out duplicates.
-	MayDuplicate bool
-}
-
-// NetworkAdvice tells an author how to adopt the network of a run with late messages.
-func (w *Witness) NetworkAdvice() string {
-	network, faults := "async=reliable", "late"
-	if !w.Spec.Async {
-		network = fmt.Sprint("delay=", w.Spec.Delay)
-	} else if w.MayDuplicate {
-		network, faults = "async=yes", "late or duplicated"
-	}
-	return "if messages can be " + faults + ", add `" + network + "` to the directive, and fix the protocol"
 }
 
 // Loop is a pair of times after EFF at which an execution has the same state, up to timer values

@@ -32,8 +32,8 @@ type Claim struct {
 	recovery          int // or prove.UnknownRecovery
 	failureFreeRounds int // see [prove.Result]
 	extent            extent.Extent
-	sampledDelays     bool // see [prove.Result]
-	timed             bool // its lemmas have a timing
+	network           prove.Network // without its run
+	timed             bool          // its lemmas have a timing
 }
 
 // Problem is what the user has asked. The conditions of a claim are its differences from that.
@@ -69,7 +69,7 @@ func Proved(p Problem, proof *prove.Result, part Part) *Claim {
 	c := newClaim(p, proof.Options, part)
 	c.model.Spec.EOT, c.model.Spec.EFF = 0, 0
 	c.proved, c.recovery, c.failureFreeRounds = true, proof.Recovery, proof.FailureFreeRounds
-	c.sampledDelays = proof.SampledDelays
+	c.network = prove.Network{Stated: proof.Network.Stated, Proofs: slices.Clone(proof.Network.Proofs)}
 	c.extent = proof.Extent(p.Program)
 	c.timed = proof.ByLemmas() && proof.Invariant.Abstraction.Timing != ""
 	return c

@@ -28,9 +28,11 @@ func TestEachFormHasEveryCondition(t *testing.T) {
 		caps          prove.Caps
 		cutShort      int
 		part          Part
+		unstated      bool
 		want          []string
 	}{
 		{asked: unbounded, proved: unbounded},
+		{asked: unbounded, proved: unbounded, unstated: true, want: []string{IfPunctual}},
 		{asked: unbounded, proved: quiet, want: []string{"without message faults"}},
 		{asked: restarting, proved: quiet, want: []string{"without message faults or restarts"}},
 		{asked: o.Spec, proved: unbounded, want: []string{"without later inputs of submit (may ends at time 6)"}},
@@ -48,6 +50,7 @@ func TestEachFormHasEveryCondition(t *testing.T) {
 		for _, recovery := range []int{0, 3, prove.UnknownRecovery} {
 			options := prove.Options{Spec: c.proved, Nodes: o.Nodes, Caps: c.caps}
 			proof := &prove.Result{Options: options, Recovery: recovery, FailureFreeRounds: c.cutShort}
+			proof.Network.Stated = !c.unstated
 			stated := Proved(Problem{p.Datalog(), c.asked}, proof, c.part)
 			if got := stated.Conditions(); !slices.Equal(got, c.want) {
 				t.Errorf("got the conditions %q, want %q", got, c.want)

@@ -49,8 +49,11 @@ func (c *Claim) provisos() (list []string) {
 	if c.part.IfRestarted {
 		list = append(list, IfRestarted)
 	}
-	if c.sampledDelays {
-		list = append(list, "if messages take one round, as longer delays were only sampled")
+	if c.needsPunctuality() {
+		list = append(list, IfPunctual)
+	}
+	if c.countsDelaysTwice() {
+		list = append(list, "counting a delayed message as two faults")
 	}
 	return append(list, Accepting(c.program)...)
 }
@@ -147,7 +150,7 @@ func (c *Claim) Sentence(name string) string {
 	if !c.proved {
 		rounds := numeral.Count(c.model.Spec.EOT, "round")
 		return fmt.Sprintf("no admissible run of %s violates the %s of %s", rounds, invariants(c.program), name) +
-			continued(", ", Accepting(c.program))
+			continued(", ", c.provisos())
 	}
 	smaller := c.restrictions(c.part.Constants, nil) // the theorem has the caps
 	return c.theorem(name) + continued(", with ", smaller) + continued(", ", c.provisos()) + continued(", but ", c.cutShort())

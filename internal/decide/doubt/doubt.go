@@ -51,7 +51,7 @@ func Settle(ctx context.Context, source *dedalus.Program, a *decide.Answer) {
 	}
 	static, found := staticWarnings(ctx, source, a), search(ctx, source, a, proof)
 	found = slices.DeleteFunc(found, func(w verify.Warning) bool { return w.Code == "silent-node" && isLeftOut(source, w.Node) })
-	found = append(found, unstatedNetwork(ctx, source, a, proof)...)
+	found = append(found, unstatedNetwork(ctx, source, a)...)
 	a.Warnings = append(dedalus.Diagnostics{}, source.Unignored(static)...)
 	for _, w := range found {
 		a.Warnings = append(a.Warnings, source.Unignored(dedalus.Diagnostics{w.Diagnostic(source)})...)

@@ -113,6 +113,8 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 	a.list = assumptions(a.Spec, a.Nodes)
 	a.Rows = make([]Row, len(a.list)+2)
 	a.pool = newPool(runtime.GOMAXPROCS(0), len(a.Rows), o.Progress)
+	a.statesTiming = source.StatesTiming()
+	ctx = decide.SharingNetworkWork(ctx, len(a.Rows))
 	a.checkRows(ctx)
 	if large {
 		a.proveOwn(ctx)

@@ -112,7 +112,7 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 	if o.Verdict.Holds() {
 		answer.Verdict = v.UnderItsBounds() // the row itself shows whether it has a proof
 		doubt.Settle(ctx, c.source, answer)
-		o.doubts = answer.Verdict.Doubts
+		o.doubts, o.network = answer.Verdict.Doubts, answer.Network()
 	}
 	return o
 }
@@ -123,7 +123,7 @@ func (c *check) extended(ctx context.Context, smaller *prove.Result) *Outcome {
 	proof := *smaller
 	proof.Options.Spec = decide.ProofOptions(c.Problem).Spec
 	doubt.Settle(ctx, c.source, &decide.Answer{Asked: c.Problem, Effort: c.how.Effort, Attempt: &proof})
-	return &Outcome{Verdict: Proved, Spec: c.Spec, doubts: proof.Doubts}
+	return &Outcome{Verdict: Proved, Spec: c.Spec, doubts: proof.Doubts, network: proof.Network}
 }
 
 // endedEarly returns the outcome of a check that an error or the context has ended.

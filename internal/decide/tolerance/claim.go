@@ -1,6 +1,8 @@
 package tolerance
 
 import (
+	"slices"
+
 	"molly/internal/decide"
 	"molly/internal/decide/claim"
 	"molly/verify"
@@ -26,11 +28,31 @@ func (r *Result) Claim(row *Row, o *Outcome) *claim.Claim {
 		problem.Program = selected
 	}
 	proof := &prove.Result{Options: decide.ProofOptions(problem), Recovery: o.Recovery}
+	proof.Network = r.networkOf(row, o)
 	if small := o.scope; o.Verdict != Proved {
 		part = small.Part
 		proof.Options.Caps, proof.FailureFreeRounds = small.Proof.Options.Caps, small.Proof.FailureFreeRounds
 	}
 	return claim.Proved(claim.Problem{Program: program, Spec: row.Spec}, proof, part)
+}
+
+// NeedsPunctuality reports whether a row states a proof that holds only if messages take one round.
+func (r *Result) NeedsPunctuality(row *Row) bool {
+	return !r.InDoubt(row) && slices.ContainsFunc(row.Outcomes(), func(o *Outcome) bool {
+		c := r.Claim(row, o)
+		return c != nil && slices.Contains(c.Conditions(), claim.IfPunctual)
+	})
+}
+
+// networkOf returns what is known about late messages for the proof of an outcome.
+func (r *Result) networkOf(row *Row, o *Outcome) prove.Network {
+	network := o.network
+	origin, proved := Origin(row, o)
+	network.Stated = network.Stated || r.statesTiming || row.Spec.EFF <= 1
+	if origin.Spec.Async || (proved.lemmas != nil && proved.lemmas.AnyNetwork) {
+		network.Stated = true // the proof has no such assumption
+	}
+	return network
 }
 
 // Origin returns the row and the outcome whose search has established an outcome of a row. A proof under a

@@ -75,6 +75,9 @@ func (r *Result) Describe(row *Row) string {
 	if row.ifRestarted() && !strings.Contains(text, claim.IfRestarted) {
 		text += ", " + claim.IfRestarted
 	}
+	if r.NeedsPunctuality(row) && !strings.Contains(text, claim.IfPunctual) {
+		text += ", " + claim.IfPunctual
+	}
 	if names := row.Vacuous(); names != nil {
 		text += "; VACUOUS: " + quoted(names)
 	}

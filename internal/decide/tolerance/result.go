@@ -61,8 +61,9 @@ type Result struct {
 	// EndsEarly means that the own model holds, but its EOT leaves too little time to recover.
 	EndsEarly bool
 
-	large    bool // the rows have no bounded searches
-	outcomes verify.Outcomes
+	large        bool // the rows have no bounded searches
+	outcomes     verify.Outcomes
+	statesTiming bool // see [dedalus.Program.StatesTiming]
 }
 
 // Own returns the row of the spec's own failure model.
@@ -139,6 +140,7 @@ type Outcome struct {
 	Permanent bool
 
 	doubts  verify.Doubts   // those of verify for this class and row
+	network prove.Network   // likewise, what is known about late messages
 	proof   *prove.Result   // set with lemmas
 	lemmas  *extent.Extent  // of a proof by lemmas, or nil
 	scope   *decide.Theorem // see ProvedWith

@@ -15,6 +15,7 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/internal/base/meter"
+	"molly/internal/decide"
 	"molly/internal/decide/claim"
 	"molly/internal/decide/idle"
 	"molly/internal/output/summary"
@@ -129,6 +130,7 @@ func New(ctx context.Context, p *molly.Program, o molly.Options, axes Axes) (*Ta
 // Check decides the cells, until the context ends. If only a size varies, it stops at a counterexample. It
 // calls finished after each cell.
 func (t *Table) Check(ctx context.Context, searches Searches, finished func(cell int) error) error {
+	ctx = decide.SharingNetworkWork(ctx, len(t.Cells))
 	open := t.order()
 	if !t.Axes.OnlySizes() {
 		var err error

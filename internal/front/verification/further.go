@@ -53,7 +53,7 @@ func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Fu
 		}
 	}
 	if !further.Fails() && r.Question.Spec.EFF > 1 {
-		further.Margin = r.margin(ctx, r.problem(), r.marginWork(spent, further.Proves()))
+		further.Margin = r.margin(ctx, r.problem(), further.Proves(), r.marginWork(spent, further.Proves()))
 	}
 	return further
 }
@@ -72,7 +72,7 @@ func (r Result) marginWork(spent meter.Work, proved bool) meter.Work {
 func (r Result) beyondProof(ctx context.Context, progress func(string)) *text.Further {
 	var spent meter.Work
 	work := r.Choice.OneMoreNodeWork()
-	margin := r.margin(meter.Counting(ctx, &spent), r.Choice.Asked, work/2)
+	margin := r.margin(meter.Counting(ctx, &spent), r.Choice.Asked, r.Choice.WholeProof() != nil, work/2)
 	further := r.oneMoreNode(ctx, max(work-spent, work/2), progress)
 	if margin != nil {
 		further = cmp.Or(further, &text.Further{})
@@ -81,11 +81,11 @@ func (r Result) beyondProof(ctx context.Context, progress func(string)) *text.Fu
 	return further
 }
 
-func (r Result) margin(ctx context.Context, p decide.Problem, work meter.Work) *prove.Witness {
+func (r Result) margin(ctx context.Context, p decide.Problem, proved bool, work meter.Work) *prove.LateRun {
 	if r.Question.Source().Stated().Delay == nil || !r.Grade().Passes() {
 		return nil
 	}
-	return decide.Margin(ctx, p, work)
+	return decide.Margin(ctx, p, proved, work)
 }
 
 func (r Result) oneMoreNode(ctx context.Context, work meter.Work, progress func(string)) *text.Further {

@@ -139,6 +139,7 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	if r.Choice != nil && r.Kind == verify.Certified && r.Choice.WholeProof() == nil && errors.Is(r.Choice.Limit, context.DeadlineExceeded) { // as for prove
 		out.Verdict, out.Reason = verify.Unknown, decide.DescribeLimit(r.Choice.Limit)
 	}
+	out.Fragile = wire.NewLateRun(r.Question.Datalog(), r.Choice.LateRun(), r.Nodes)
 	if r.Doubts.Mistake() != nil { // no result is about the intended spec
 		out.Chosen = nil
 		return out
@@ -150,7 +151,6 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 		out.Proved, out.SafetyClaim = safety.Properties, Claim(subject, safety.Claim)
 	}
 	if r.Choice != nil {
-		out.Fragile = wire.NewProofWitness(r.Question.Datalog(), r.Choice.Fragile(), r.Nodes)
 		if out.Proved != nil || r.Choice.WholeProof() != nil {
 			out.CounterLimits = counter.Limits(r.Question.Datalog())
 		}

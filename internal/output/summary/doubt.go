@@ -8,6 +8,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/decide/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -17,16 +18,14 @@ const listedDoubts = 12
 
 // stateDoubts tells the user how to resolve the doubts that keep a result from being a pass. late is the run of the
 // doubt about the network, or nil.
-func (s *Summary) stateDoubts(g verify.Grounds, late *prove.Witness) {
-	if late != nil {
-		s.AddCommand(NoteRow, "outside this failure model, an invariant is violated if "+FaultsOf(late.Scenario), s.witness(late))
-	}
+func (s *Summary) stateDoubts(g verify.Grounds, late *prove.LateRun) {
+	s.showLateRun(late)
 	if g.SampledDoubts != nil {
 		s.Add(DetailsRow, "Runs were only sampled for %s, and none showed that mistake.", numeral.And(g.SampledDoubts))
 	}
 	doubts := g.Doubts
 	if mistake := doubts.Mistake(); mistake != nil {
-		s.withholdProofs()
+		s.withholdProofs(late != nil)
 		s.weakHeadline(mistake.Reason())
 	} else if g.Doubt() == nil {
 		return
@@ -42,15 +41,15 @@ func (s *Summary) stateDoubts(g verify.Grounds, late *prove.Witness) {
 }
 
 // adviseComments adds the comment that accepts each doubt.
-func (s *Summary) adviseComments(doubts verify.Doubts, late *prove.Witness) {
+func (s *Summary) adviseComments(doubts verify.Doubts, late *prove.LateRun) {
 	doubts = withDistinctComments(doubts)
 	for i, d := range doubts[:min(len(doubts), listedDoubts)] {
 		advice := "resolve the warning, or if it is intended, add this comment to %s:"
 		if d.Code == verify.CodeVacuous {
 			advice = "if the invariant is meant to be vacuous, add this comment to %s:"
 		} else if d.Code == verify.CodeLateMessage && late != nil {
-			s.Add(NextRow, "%s", strings.ReplaceAll(late.NetworkAdvice(), "`", ""))
-			advice = "if they always take one round, add this line to %s:"
+			s.adviseOnNetwork(late)
+			advice = "only if messages always take one round, exclude that run with this line in %s:"
 		} else if i > 0 {
 			advice = "likewise for %s:"
 		}
@@ -80,12 +79,16 @@ func FaultsOf(sc failure.Scenario) string {
 }
 
 // withholdProofs removes the statements that someone could cite, and the advice on further searches. They are about a spec
-// that may not be the intended one.
-func (s *Summary) withholdProofs() {
+// that may not be the intended one. failsLate means that a late message makes it fail.
+func (s *Summary) withholdProofs(failsLate bool) {
+	extent := " in runs of any length"
+	if failsLate {
+		extent = " " + claim.IfPunctual
+	}
 	s.Remove(ProvedRow, CertifiedRow, RecoveryRow, NextRow)
 	for i := range s.Properties {
 		if s.Properties[i].Label == Proved {
-			s.Properties[i].set(NoViolation, " in runs of any length")
+			s.Properties[i].set(NoViolation, "%s", extent)
 		}
 	}
 }

@@ -35,6 +35,10 @@ func (s *Scope) proofLimits(program *datalog.Program, t *decide.Theorem) {
 	if s.AlsoCovered != nil {
 		s.addModel(FaultsRow, "the proof also covers %s", strings.Join(s.AlsoCovered, "; "))
 	}
+	for _, further := range t.Claim.FurtherProofs() {
+		s.AlsoCovered = append(s.AlsoCovered, further)
+		s.addModel(FaultsRow, "a further proof covers %s", further)
+	}
 	if excluded := t.Claim.BeyondCaps(); excluded != "" {
 		s.Add(ExcludedRow, "%s", excluded)
 	}
@@ -58,7 +62,25 @@ func (s *Scope) proofLimits(program *datalog.Program, t *decide.Theorem) {
 		s.Add(DetailsRow, "The proof does not assume that may and choose are fair.")
 	}
 	s.CounterLimits = t.Claim.Limits()
-	s.exclude(program, extent.Spec, tolerance.NotProved(program, extent.Spec, o.Nodes))
+	s.excludeFromProof(program, t.Claim, o.Nodes)
+}
+
+// excludeFromProof adds what neither a proof nor its further proofs cover.
+func (s *Scope) excludeFromProof(program *datalog.Program, c *claim.Claim, nodes []string) {
+	own := c.Extent().Spec
+	kinds := tolerance.NotProved(program, own, nodes)
+	wider, except := c.FurtherNetwork()
+	if wider == nil {
+		s.exclude(program, own, kinds)
+		return
+	}
+	left := tolerance.NotProved(program, *wider, nodes)
+	s.exclude(program, own, left)
+	if except != "" {
+		s.NotCovered = kinds
+		partly := slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return slices.Contains(left, kind) })
+		s.addModel(ExcludedRow, "%s for %s", numeral.And(partly), except)
+	}
 }
 
 // hasInputs reports whether a program has may or choose.

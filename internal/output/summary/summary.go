@@ -132,7 +132,7 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 		s.givenBounds(v, err)
 		s.boundedHeadline(v, nil)
 	}
-	s.stateDoubts(v.Grounds(), a.Fragile())
+	s.stateDoubts(v.Grounds(), a.LateRun())
 	s.qualifyPass()
 	s.suggestRanges(v.Spec, v.Doubts != nil)
 	return s
@@ -149,7 +149,7 @@ func OfProof(subject Subject, r *prove.Result, smaller *decide.Answer) *Summary 
 	} else {
 		s.failedProof(r, smaller)
 	}
-	s.stateDoubts(r.Grounds(), r.Fragile)
+	s.stateDoubts(r.Grounds(), r.Network.Late)
 	s.qualifyPass()
 	s.suggestRanges(r.Options.Spec, r.Doubts != nil)
 	return s

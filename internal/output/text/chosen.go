@@ -26,8 +26,8 @@ type Further struct {
 	Stored bool
 	// Doubt is set if it withholds a proof for longer runs.
 	Doubt *verify.Doubt
-	// Margin is a violation under a longer delay than the stated one, or nil. It is no failure of the spec.
-	Margin *prove.Witness
+	// Margin is a run that fails under a longer delay than the stated one, or nil. It is no failure of the spec.
+	Margin *prove.LateRun
 }
 
 // Command returns the command that shows the counterexample or the error, or "".
@@ -106,12 +106,31 @@ func (f *Further) notes(style Style, s Subject) (notes []summary.Statement) {
 	if f.Answer != nil && !f.Proves() {
 		notes = f.notesOfAnswer(style, s)
 	}
-	if w := f.Margin; w != nil {
-		s.Spec = w.Spec
-		text := fmt.Sprintf("a brief search of longer delays finds a violation with delay=%d, and none with less:", w.Spec.Delay)
-		notes = append(notes, summary.Statement{Text: text, Command: s.Command("explain", w.Scenario)})
+	if run := f.Margin; run != nil {
+		notes = append(notes, summary.Statement{Text: describeMargin(run), Command: s.showLate(run)})
 	}
 	return notes
+}
+
+// describeMargin excludes a shorter delay only if that has a proof.
+func describeMargin(run *prove.LateRun) string {
+	found, less := "a violation", "; shorter delays are undecided"
+	if run.Err != nil {
+		found = "an error"
+	}
+	if run.Shortest {
+		less = ", and none with less"
+	}
+	return fmt.Sprintf("a brief search of longer delays finds %s with delay=%d%s:", found, run.Spec.Delay, less)
+}
+
+// showLate returns the command that shows a run with late messages.
+func (s Subject) showLate(run *prove.LateRun) string {
+	s.Spec = run.Spec
+	if run.Err != nil {
+		return s.Command("run", run.Scenario)
+	}
+	return s.Command("explain", run.Scenario)
 }
 
 func (f *Further) notesOfAnswer(style Style, s Subject) []summary.Statement {
@@ -127,6 +146,9 @@ func (f *Further) notesOfAnswer(style Style, s Subject) []summary.Statement {
 		}
 	case f.Doubt != nil:
 		note.Text = "longer runs are not proved, because " + f.Doubt.Reason()
+		if run := f.LateRun(); run != nil && f.Doubt.Code == verify.CodeLateMessage {
+			note.Text, note.Command = note.Text+":", s.showLate(run)
+		}
 	default:
 		note.Text = "a short search could not decide longer runs; without eot and eff, verify searches longer"
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/base/numeral"
+	"molly/internal/decide/claim"
 	"molly/internal/decide/tolerance"
 	"molly/internal/spec/counter"
 	"molly/internal/spec/roles"
@@ -85,13 +87,27 @@ func comparisonNotes(specs []Tolerated) []string {
 	}
 	for _, t := range specs {
 		if len(t.Table.Rows) > 0 {
-			notes = append(notes, limitsNote(t)...)
+			notes = slices.Concat(notes, limitsNote(t), timingNote(t))
 		}
 		if why := t.Table.Inconclusive; why != "" {
 			notes = append(notes, fmt.Sprintf("%s is inconclusive: %s.", t.Subject.Name(), why))
 		}
 	}
 	return notes
+}
+
+// timingNote names the rows whose proofs need punctual messages, if there are any.
+func timingNote(t Tolerated) []string {
+	var names []string
+	for i := range t.Table.Rows {
+		if row := &t.Table.Rows[i]; row.Verdict == tolerance.Proved && t.Table.NeedsPunctuality(row) {
+			names = append(names, row.Name)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("The proofs of %s for %s hold only %s.", t.Subject.Name(), numeral.And(names), claim.IfPunctual)}
 }
 
 // limitsNote names the limits of a spec's counters, if it has any.

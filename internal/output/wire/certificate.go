@@ -39,6 +39,8 @@ type Written struct {
 	File   string `json:"file"`             // the file's name
 	Bytes  int    `json:"bytes,omitempty"`  // its size
 	Reason string `json:"reason,omitempty"` // why it was not written
+	// the certificate lacks the further proofs of also_covered, so it covers only messages that take one round
+	OnlyPunctual bool `json:"only_punctual,omitempty"`
 }
 
 // NewWritten describes a written file. It returns nil if the name is empty.

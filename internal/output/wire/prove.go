@@ -52,7 +52,7 @@ type Prove struct {
 	// if an invariant is proved, the constants and guards that stop a counter, such as MaxTerm=4;
 	// larger values are not covered
 	CounterLimits []string `json:"counter_limits,omitempty"`
-	// for the doubt late-message, the run that violates a never rule
+	// for the doubt late-message, the run that violates an invariant for good, or has an error
 	Fragile *ProofWitness `json:"fragile,omitempty"`
 	// for a proof by lemmas, their number; state_bits then counts its tuples
 	Lemmas *int `json:"lemmas,omitempty"`
@@ -121,6 +121,7 @@ type ProofScope struct {
 	AlsoCovered       []string `json:"also_covered,omitempty"`        // as in prove
 	CounterLimits     []string `json:"counter_limits,omitempty"`      // as in prove
 	FailureFreeRounds int      `json:"failure_free_rounds,omitempty"` // as in prove
+	Conditions        []string `json:"conditions,omitempty"`          // as in the claim of prove
 }
 
 func newCounterexample(p *datalog.Program, s failure.Scenario, violated []verify.Violation) *Counterexample {
@@ -138,7 +139,7 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 		OnlyClaims: p.OnlyClaims(), Searched: r.Searched, Proved: r.ProvedInvariants(),
 		NoLemmas: obstacle.Text(decide.ObstaclesOf(r).Lemmas), NoRanks: r.NoRanks, UpperBounds: r.UpperBounds(),
 		FailureFreeRounds: r.FailureFreeRounds,
-		Witness:           NewProofWitness(p, r.Witness, o.Nodes), Fragile: NewProofWitness(p, r.Fragile, o.Nodes),
+		Witness:           NewProofWitness(p, r.Witness, o.Nodes), Fragile: NewLateRun(p, r.Network.Late, o.Nodes),
 	}
 	out.Inconclusive, out.SampledDoubts = r.Inconclusive(), r.SampledDoubts
 	if out.Inconclusive != "" {
@@ -189,6 +190,14 @@ func NewProofWitness(p *datalog.Program, w *prove.Witness, nodes []string) *Proo
 	return out
 }
 
+// NewLateRun converts a run with late messages, which may be nil.
+func NewLateRun(p *datalog.Program, r *prove.LateRun, nodes []string) *ProofWitness {
+	if r == nil {
+		return nil
+	}
+	return NewProofWitness(p, &r.Witness, nodes)
+}
+
 // recoveryTime returns the fields for the recovery time of a proof.
 func recoveryTime(rounds int) (known *int, eventually bool) {
 	if rounds == prove.UnknownRecovery {
@@ -221,7 +230,7 @@ func ValidProof(p *datalog.Program, c *prove.Certificate, t *decide.Theorem) Che
 	covered := summary.ScopeOfProof(p, t)
 	out.Scope = &ProofScope{
 		Invariants: c.Properties, Omitted: c.Omitted(p), AlsoCovered: covered.AlsoCovered,
-		CounterLimits: covered.CounterLimits, FailureFreeRounds: t.Proof.FailureFreeRounds,
+		CounterLimits: covered.CounterLimits, FailureFreeRounds: t.Proof.FailureFreeRounds, Conditions: t.Claim.Conditions(),
 	}
 	if out.Scope.Omitted != nil { // a reader that ignores the scope must not see a certified program
 		out.Verdict, out.Invariant = "", ""

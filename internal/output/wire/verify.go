@@ -83,7 +83,7 @@ type Verify struct {
 	Claim *Claim `json:"claim,omitempty"`
 	// the claim for proved_invariants
 	SafetyClaim *Claim `json:"safety_claim,omitempty"`
-	// for the doubt late-message, the run that violates a never rule
+	// for the doubt late-message, the run that violates an invariant for good, or has an error
 	Fragile *ProofWitness `json:"fragile,omitempty"`
 	// without EOT or EFF, how far the verdict reaches; spec then has the bounds that Molly chose
 	Chosen *Reach `json:"chosen,omitempty"`
