@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"molly/internal/dev/randprog"
 )
 
 // An editor is a client of the language server.
@@ -87,7 +89,7 @@ func (t *trial) lensTitle(units float64) string {
 		timedOut <- late
 	}()
 	client := editor{requests: requests, responses: bufio.NewReader(responses)}
-	title, err := client.lensTitle(t.path(mainFile), t.source)
+	title, err := client.lensTitle(t.path(mainFile), randprog.IgnoringDoubts(t.source)) // as in the file
 	requests.Close()
 	responses.Close()
 	t.log = append(t.log, "$ molly lsp  # "+title)
