@@ -74,9 +74,6 @@ func workOf(effort int) meter.Work {
 	return meter.Work(min(cmp.Or(effort, DefaultEffort), MaxEffort)) * meter.Second
 }
 
-// WarningsWork returns the work for the warnings about a pass that only a complete search can show.
-func WarningsWork(effort int) meter.Work { return workOf(effort) / warningsPart }
-
 // OneMoreNodeWork returns the work for the search with one more node that follows a pass.
 func (a *Answer) OneMoreNodeWork() meter.Work { return workOf(a.Effort) / sparePart }
 

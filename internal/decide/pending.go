@@ -39,15 +39,28 @@ func (a *Answer) Bounded() Problem {
 	return p
 }
 
-// MistakesWork returns the work for the search for mistakes such as races: that of the answer itself, but at least one
-// unit. A correct spec often uses it all, so a slow answer allows only half.
-func (a *Answer) MistakesWork() meter.Work {
-	const slow = 2 * meter.Second
+// DoubtsWork returns the work for the search for mistakes such as races, and for the warnings that only a complete search
+// can show. Mistakes get the work of the answer itself, but at least one unit. A correct spec often uses it all, so a slow
+// answer allows only half. Without bounds, the effort limits both too.
+func (a *Answer) DoubtsWork() (mistakes, others meter.Work) {
+	const (
+		slow = 2 * meter.Second
+		// unprovedPart divides what the effort has left, if there is no pass to withhold. The test of the network gets half.
+		unprovedPart = 4
+	)
 	work := a.spent
 	if a.Verdict != nil {
 		work = a.Verdict.Work
 	}
-	return max(meter.Second, min(work, slow), work/2)
+	mistakes, others = max(meter.Second, min(work, slow), work/2), workOf(a.Effort)/warningsPart
+	left := (&budget{effort: workOf(a.Effort), spent: work}).left()
+	switch {
+	case !a.Asked.IsOpen(), a.Attempt != nil:
+		return mistakes, others
+	case a.Verdict != nil && a.Verdict.Unproved:
+		return min(mistakes, left/unprovedPart), min(others, left/unprovedPart)
+	}
+	return min(mistakes, max(left, others)), others
 }
 
 // DeadRulesWork returns the work of the proof, and whether the caller shows the rules that it never fires.

@@ -35,7 +35,9 @@ func search(ctx context.Context, source *dedalus.Program, a *decide.Answer, proo
 	default:
 		return known
 	}
-	r := warn.Search(ctx, runs, warn.Limits{Mistakes: a.MistakesWork(), Others: decide.WarningsWork(a.Effort)})
+	var work warn.Limits
+	work.Mistakes, work.Others = a.DoubtsWork()
+	r := warn.Search(ctx, runs, work)
 	v.SampledDoubts = r.Sampled
 	if proof != nil {
 		proof.SampledDoubts = r.Sampled
