@@ -67,15 +67,14 @@ type goalRun struct {
 	goal    provenance.Goal
 }
 
-// runGoal runs the fault flags and some more faults. It returns nil if there is no program, if the
+// runGoal runs the fault flags. It returns nil if there is no program, if the
 // run lacks the goal, or after an error, which recurs later.
-func (f *drawFlags) runGoal(ctx context.Context, p *molly.Program, o molly.Options, more ...failure.Fault) *goalRun {
+func (f *drawFlags) runGoal(ctx context.Context, p *molly.Program, o molly.Options) *goalRun {
 	if p == nil {
 		return nil
 	}
 	partial, _ := p.UnlistedSetting(o.Settings())
 	faults, _ := f.faults.Parse(partial.Nodes)
-	faults = append(faults, more...)
 	q, err := p.ChooseForRun(ctx, o, f.rounds, faults...)
 	if err == nil {
 		q, faults, err = q.Allowing(faults)

@@ -21,13 +21,13 @@ var flagUses = []struct {
 	{"only", "all", []scene.Kind{scene.StepChart, scene.WholeChart, scene.Lamport, scene.WholeLamport}},
 	{"only", "lineage", append(lamportKinds, scene.StepChart)},
 	{"order", "", append(lamportKinds,
-		scene.Outline, scene.StepChart, scene.WholeChart, scene.StateTable, scene.RuleGoalGraph, scene.TupleGraph)},
+		scene.Outline, scene.StepChart, scene.WholeChart, scene.StateTable, scene.Panels, scene.RuleGoalGraph, scene.TupleGraph)},
 	{"times", "all", lamportKinds},
 }
 
 var (
 	lamportKinds = []scene.Kind{scene.Lamport, scene.WholeLamport, scene.Comparison}
-	stepKinds    = []scene.Kind{scene.Outline, scene.StepChart, scene.WholeChart, scene.StepLineage}
+	stepKinds    = []scene.Kind{scene.Outline, scene.StepChart, scene.WholeChart, scene.StepLineage, scene.Panels}
 )
 
 // ignoredFlags warns about the flags that no panel of a figure uses.

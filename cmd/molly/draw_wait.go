@@ -44,7 +44,7 @@ func (f *drawFlags) forWait(t *tool, p *molly.Program, o molly.Options) (*molly.
 	if f.counterexample {
 		return nil, usageError("--lineage %s draws a wait that ends; for a counterexample, use --lineage violation", name)
 	}
-	if f.lineage.ldfi || f.lineage.lanes || f.lineage.full || f.lineage.rules || f.edits.Order != nil {
+	if f.lineage.ldfi || f.lineage.lanes || f.lineage.full || f.lineage.rules {
 		return nil, usageError("--lineage %s: a wait has no rule/goal graph; name a tuple, "+
 			"or remove --full, --fold, --lanes and --style ldfi", name)
 	}

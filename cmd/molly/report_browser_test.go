@@ -328,5 +328,5 @@ func TestReportClipsNeitherNamesNorResult(t *testing.T) {
 func TestReportOfPassOpensWithLineage(t *testing.T) {
 	v := open(t, browser(t), filepath.Join(writeReport(t, "delivery/redun"), "index.html"))
 	v.drawn("lineage")
-	v.Expect(`document.getElementById("image").textContent.includes("route 2")`, "true")
+	v.Expect(`document.getElementById("image").textContent.includes("(b) If ")`, "true")
 }

@@ -13,6 +13,7 @@ const (
 	WholeLamport  Kind = "the Lamport diagram of a whole run"
 	Comparison    Kind = "a comparison of Lamport diagrams"
 	StepLineage   Kind = "a lineage of steps"
+	Panels        Kind = "a lineage of panels"
 	RuleGoalGraph Kind = "a rule/goal graph"
 	TupleGraph    Kind = "a lineage of tuples"
 )

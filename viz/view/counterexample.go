@@ -136,14 +136,31 @@ func (s Subject) steps(ctx context.Context, o lamport.Options) (*scene.Scene, er
 	})
 }
 
-// stepLineage draws the selected steps as a graph.
-func (s Subject) stepLineage(ctx context.Context, e *editor, o lineage.Options) (*scene.Scene, error) {
+// tellLineage is tell for a lineage, which may have several runs.
+func (s Subject) tellLineage(ctx context.Context, e *editor) (*story.Story, error) {
 	told, err := s.tell(ctx, e)
 	if err != nil {
 		return nil, err
 	}
+	return told, told.Split(ctx)
+}
+
+// lineageKind returns the kind of the figure of [Subject.tellLineage].
+func lineageKind(told *story.Story) scene.Kind {
+	if told.Panels() != nil {
+		return scene.Panels
+	}
+	return scene.StepLineage
+}
+
+// stepLineage draws the selected steps as panels, or as a graph.
+func (s Subject) stepLineage(ctx context.Context, e *editor, o lineage.Options) (*scene.Scene, error) {
+	told, err := s.tellLineage(ctx, e)
+	if err != nil {
+		return nil, err
+	}
 	return within.Context(ctx, func() *scene.Scene {
-		return e.finished(figure.Lineage(told, s.figureOptions(e, o.Style, o.Height)).Scene, scene.StepLineage)
+		return e.finished(figure.Lineage(told, s.figureOptions(e, o.Style, o.Height)).Scene, lineageKind(told))
 	})
 }
 

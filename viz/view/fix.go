@@ -47,20 +47,20 @@ func (s Subject) lineageOfFix(
 			"so that has no lineage; " + compareRuns)
 	}
 	s.Fixed = nil // a mark means only that the fix adds a message, so there is no deciding step
-	before, err := s.tell(ctx, e)
+	before, err := s.tellLineage(ctx, e)
 	if err != nil {
 		return nil, err
 	}
-	after, err := fixed.tell(ctx, e)
+	after, err := fixed.tellLineage(ctx, e)
 	if err != nil {
 		return nil, err
 	}
 	options := s.figureOptions(e, o.Style, o.Height)
 	return within.Context(ctx, func() *scene.Scene {
 		if s.Difference {
-			return e.finished(figure.LineagesBesideFix(before, after, options), scene.StepLineage)
+			return e.finished(figure.LineagesBesideFix(before, after, options), lineageKind(after))
 		}
-		return e.finished(figure.LineageOfFix(before, after, options).Scene, scene.StepLineage)
+		return e.finished(figure.LineageOfFix(before, after, options).Scene, lineageKind(after))
 	})
 }
 

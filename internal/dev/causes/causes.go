@@ -67,9 +67,8 @@ type Problem struct{ Kind, Detail string }
 
 type checker struct {
 	*Explanation
-	problems    []Problem
-	derivations []*story.Story // of a goal: one for each route
-	restricted  bool           // the run is that of another route, which has only arrivals
+	problems   []Problem
+	restricted bool // the run is that of another route, which has only arrivals
 }
 
 func (c *checker) report(kind, format string, args ...any) {

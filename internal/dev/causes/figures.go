@@ -2,8 +2,6 @@ package causes
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -160,13 +158,8 @@ func connected(figure *scene.Scene, id string) bool {
 func (c *checker) placement() {
 	drawn := map[string]bool{}
 	for _, it := range c.Chart.Items {
-		var labels []string
-		if json.Unmarshal([]byte(attribute(it, "messages")), &labels) != nil {
-			continue
-		}
-		for _, label := range labels {
-			lost := strings.Contains(it.Class, "lost")
-			drawn[fmt.Sprintln(label, attribute(it, "from"), attribute(it, "to"), attribute(it, "sent"), attribute(it, "arrives"), lost)] = true
+		for _, key := range arrowsOf(it) {
+			drawn[key] = true
 		}
 	}
 	selected := map[string]bool{}
@@ -174,11 +167,7 @@ func (c *checker) placement() {
 		if s.Kind != story.Message || s.Node == s.To {
 			continue
 		}
-		tuple := c.Run.Program().SourceName(s.Tuple.Relation)
-		if len(s.Tuple.Args) > 1 {
-			tuple = datalog.FormatTuple(tuple, s.Tuple.Args[1:])
-		}
-		key := fmt.Sprintln(tuple, s.Node, s.To, s.Time, s.Message().Delivery.Time, s.Message().Delivery.Lost)
+		key := c.arrowOf(s)
 		selected[key] = true
 		if look := c.Story.Look(s); look.Into == nil && !look.Omitted && s.Time < c.Story.Violated.Time && !drawn[key] {
 			c.report("dropped message", "%s", key)

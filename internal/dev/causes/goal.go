@@ -23,6 +23,7 @@ type Outcome struct {
 	Lineage  *scene.Scene    // set by [Outcome.Draw]
 
 	conclusion *conclusion.Conclusion
+	tallest    *scene.Scene // the panels at any height
 }
 
 // Reach explains a tuple that holds.
@@ -58,16 +59,15 @@ func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	c.losses(ctx, o)
 	c.cut(ctx, faults)
 	c.delay(ctx)
-	c.derivations = []*story.Story{o.Story}
-	for _, r := range o.Story.Outcome.Routes {
-		c.derivations = append(c.derivations, r.Story)
-	}
 	c.labels(ctx, o.Story.Steps)
 	for _, r := range o.Story.Outcome.Routes {
 		c.route(ctx, r)
 	}
 	c.Lineage = o.Lineage
-	if o.Lineage != nil {
+	if o.tallest != nil {
+		c.panels(ctx, o.tallest)
+		c.sufficesAlone(ctx, o.Story.Panels()[0].Steps)
+	} else if o.Lineage != nil {
 		c.drawnGoal(ctx)
 	}
 	return c.problems

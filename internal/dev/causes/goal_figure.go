@@ -24,7 +24,15 @@ func (o *Outcome) Draw(ctx context.Context, judged *molly.Execution, height floa
 	goals := []provenance.Goal{{Fact: o.Story.Outcome.Tuples[0]}}
 	options := lineage.Options{Width: Column, Height: height, Fold: lineage.Readable}
 	subject := view.Subject{Run: judged, Space: view.NoSpace, Conclusion: o.conclusion}
-	o.Lineage, err = subject.Lineage(ctx, goals, options)
+	if o.Lineage, err = subject.Lineage(ctx, goals, options); err != nil {
+		return err
+	}
+	if err := o.Story.Split(ctx); err != nil || o.Story.Panels() == nil {
+		return err
+	}
+	const anyHeight = 1e6 // points
+	options.Height = anyHeight
+	o.tallest, err = subject.Lineage(ctx, goals, options)
 	return err
 }
 
@@ -105,12 +113,10 @@ func (c *checker) drawnGoal(ctx context.Context) {
 	for _, problem := range scenes.Unreadable(c.Lineage) {
 		c.report("unreadable", "lineage: %s", problem)
 	}
-	boxes, alsoNeeded := map[string]box{}, ""
+	boxes := map[string]box{}
 	for _, it := range c.Lineage.Items {
 		if it.Node != nil {
 			boxes[it.Node.ID] = readBox(it)
-		} else if it.Class == "indirect" {
-			_, alsoNeeded, _ = strings.Cut(it.Title, "messages of ")
 		}
 	}
 	var shown []*story.Step
@@ -122,12 +128,7 @@ func (c *checker) drawnGoal(ctx context.Context) {
 			}
 		}
 	}
-	arrives := func(m eval.Message) bool {
-		return m.From == m.To || c.repeats(m, shown) || hasWord(alsoNeeded, c.Run.Program().SourceName(m.Relation))
-	}
-	if !c.reaches(c.Run.Restricted(ctx, arrives)) {
-		c.report("silent omission", "the goal needs messages that are neither drawn nor marked as omitted")
-	}
+	c.sufficesAlone(ctx, shown)
 	c.requests(shown)
 	for _, b := range boxes {
 		c.receivers(b)
@@ -139,8 +140,25 @@ func (c *checker) drawnGoal(ctx context.Context) {
 	}
 }
 
-// receivers checks that each node of a box sends the message of a row to each receiver of that row, in the
-// run of some route. One row can stand for many senders, and for more messages than the derivation reads.
+// sufficesAlone checks that the goal needs only some messages, and those that the lineage marks as omitted.
+func (c *checker) sufficesAlone(ctx context.Context, shown []*story.Step) {
+	alsoNeeded := ""
+	for _, it := range c.Lineage.Items {
+		if it.Class == "indirect" {
+			_, alsoNeeded, _ = strings.Cut(it.Title, "messages of ")
+		}
+	}
+	shown = slices.DeleteFunc(slices.Clone(shown), func(s *story.Step) bool { return !s.Travels() })
+	arrives := func(m eval.Message) bool {
+		return m.From == m.To || c.repeats(m, shown) || hasWord(alsoNeeded, c.Run.Program().SourceName(m.Relation))
+	}
+	if !c.reaches(c.Run.Restricted(ctx, arrives)) {
+		c.report("silent omission", "the goal needs messages that are neither drawn nor marked as omitted")
+	}
+}
+
+// receivers checks that each node of a box sends the message of a row to each receiver of that row.
+// One row can stand for many senders, and for more messages than the derivation reads.
 func (c *checker) receivers(b box) {
 	if b.folded {
 		return
@@ -156,8 +174,7 @@ func (c *checker) receivers(b box) {
 				isIt := func(m *story.Step) bool {
 					return m.Node == from && m.To == to && m.Time == s.Time && m.Tuple.Relation == s.Tuple.Relation
 				}
-				sends := func(d *story.Story) bool { return slices.ContainsFunc(d.Index.Messages, isIt) }
-				if from != to && b.sends(name, to) && !slices.ContainsFunc(c.derivations, sends) {
+				if from != to && b.sends(name, to) && !slices.ContainsFunc(c.Story.Index.Messages, isIt) {
 					c.report("false message", "%s does not send %s to %s at time %d", from, name, to, s.Time)
 				}
 			}
@@ -192,45 +209,25 @@ func (c *checker) dependency(kind string, effect, cause box) {
 	}
 	isCause := func(s *story.Step) bool {
 		if !ofMessage {
-			return s.Kind != story.Message && c.inBox(s, cause)
+			return s.Kind != story.Message && cause.covers(s)
 		}
 		quorum := []*story.Step{s} // any member of a quorum can take the place of the one that is read
 		if r := s.Message().Redundancy; r != nil {
 			quorum = r.Group
 		}
-		inCause := func(m *story.Step) bool { return c.inBox(m, cause) }
-		return s.Kind == story.Message && slices.ContainsFunc(quorum, inCause)
+		return s.Kind == story.Message && slices.ContainsFunc(quorum, cause.covers)
 	}
-	for _, derivation := range c.derivations {
-		var read []story.Cause
-		if effect.nodes == nil {
-			read = derivation.Roots()
-		}
-		for _, s := range derivation.Steps {
-			if c.inBox(s, effect) {
-				read = append(read, s.Causes...)
-			}
-		}
-		stops := func(s *story.Step) bool { return s.Kind == story.Message || isCause(s) }
-		if slices.ContainsFunc(story.Links(read, stops), func(l story.Link) bool { return isCause(l.Step) }) {
-			return
+	var read []story.Cause
+	if effect.nodes == nil {
+		read = c.Story.Roots()
+	}
+	for _, s := range c.Story.Steps {
+		if effect.covers(s) {
+			read = append(read, s.Causes...)
 		}
 	}
-	c.report("false edge", "%v does not depend on %v by %s", effect, cause, kind)
-}
-
-// inBox reports whether a box can stand for a step. Routes share the box of a step that they take in
-// different rounds.
-func (c *checker) inBox(s *story.Step, b box) bool {
-	if b.covers(s) {
-		return true
+	stops := func(s *story.Step) bool { return s.Kind == story.Message || isCause(s) }
+	if !slices.ContainsFunc(story.Links(read, stops), func(l story.Link) bool { return isCause(l.Step) }) {
+		c.report("false edge", "%v does not depend on %v by %s", effect, cause, kind)
 	}
-	if len(c.derivations) == 1 || !slices.Contains(b.nodes, s.Node) {
-		return false
-	}
-	return slices.ContainsFunc(c.derivations, func(derivation *story.Story) bool {
-		return slices.ContainsFunc(derivation.Steps, func(twin *story.Step) bool {
-			return b.covers(twin) && twin.Kind == s.Kind && twin.Tuple.Relation == s.Tuple.Relation
-		})
-	})
 }

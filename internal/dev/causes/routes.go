@@ -26,7 +26,7 @@ func (c *checker) route(ctx context.Context, r *story.Route) {
 	}
 	other := &checker{Explanation: &Explanation{Run: run, Story: r.Story}, restricted: true}
 	other.steps(ctx)
-	other.Story, other.derivations = c.Story, c.derivations // the labels refer to the goal of the figure
+	other.Story = c.Story // the labels refer to the goal of the figure
 	other.labels(ctx, r.Steps)
 	c.problems = append(c.problems, other.problems...)
 
@@ -47,7 +47,7 @@ func without(ctx context.Context, found *routes.Result, run *eval.Run, stopped [
 }
 
 // CheckRoutes tests with concrete runs that the routes of an outcome suffice in some admissible scenarios,
-// that each is necessary, and that the lineage names or counts each. It returns the number of scenarios
+// that each is necessary, and that the lineage draws or counts each in true panels. It returns the number of scenarios
 // in which an undrawn kind could have mattered.
 func (o Outcome) CheckRoutes(
 	ctx context.Context, scenarios []failure.Scenario, random *rand.Rand,
@@ -56,6 +56,9 @@ func (o Outcome) CheckRoutes(
 	found := o.Story.Outcome.Search
 	c.Lineage = o.Lineage
 	c.drawnRoutes()
+	if o.tallest != nil {
+		c.panels(ctx, o.tallest)
+	}
 	if !found.Complete {
 		return 0, c.problems
 	}
@@ -163,42 +166,26 @@ func (c *checker) necessaryRoute(ctx context.Context, found *routes.Result, r *r
 	}
 }
 
-// drawnRoutes checks that each route but the first is named in a box that leads to the goal, or is counted.
+// drawnRoutes checks that each route but the first has a panel or is counted, and that the drawn steps are said to
+// suffice only if all have one.
 func (c *checker) drawnRoutes() {
-	leads := leadingToGoal(c.Lineage)
-	named, counted := map[string]bool{}, 0
+	undrawn, suffice := 0, false
+	for _, r := range c.Story.Outcome.Routes {
+		if !slices.ContainsFunc(splitPanels(c.Lineage), func(items []scene.Item) bool { return isPanelOf(items, r.Run) }) {
+			undrawn++
+		}
+	}
+	counted := 0
 	for _, it := range c.Lineage.Items {
-		if it.Node != nil && leads[it.Node.ID] {
-			for _, name := range routeName.FindAllStringSubmatch(it.Node.Label, -1) {
-				named[name[1]] = true
-			}
+		for _, count := range routeCount.FindAllStringSubmatch(it.Title, -1) {
+			n, _ := strconv.Atoi(count[1])
+			counted += n
 		}
-		if count := routeCount.FindStringSubmatch(strings.ReplaceAll(it.Title, "\n", " ")); count != nil {
-			counted, _ = strconv.Atoi(count[1])
-		}
+		suffice = suffice || (it.Class == "routes" && strings.Contains(it.Title, "suffice"))
 	}
-	if want := len(c.Story.Outcome.Routes); len(named)+counted != want {
-		c.report("missing route", "of %d other routes, %d are named and %d counted", want, len(named), counted)
+	if counted < undrawn || (suffice && undrawn > 0) {
+		c.report("missing route", "%d routes have no panel, %d runs are counted, and the others suffice: %v", undrawn, counted, suffice)
 	}
 }
 
-var (
-	routeName  = regexp.MustCompile(`(?m)^route\s(\d+)`)
-	routeCount = regexp.MustCompile(`(\d+) other routes? not shown`)
-)
-
-// leadingToGoal returns the IDs of the boxes on which the root of a lineage depends.
-func leadingToGoal(lineage *scene.Scene) map[string]bool {
-	leads := map[string]bool{}
-	for known := -1; known < len(leads); {
-		known = len(leads)
-		for _, it := range lineage.Items {
-			if it.Class == "goal root" {
-				leads[it.Node.ID] = true
-			} else if it.Edge != nil && leads[it.Edge.From] {
-				leads[it.Edge.To] = true
-			}
-		}
-	}
-	return leads
-}
+var routeCount = regexp.MustCompile(`(\d+) (?:other route|run)s? not shown`)

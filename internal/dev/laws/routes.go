@@ -15,8 +15,9 @@ import (
 
 // Routes is the law that a lineage's routes suffice: in each admissible scenario that requires and reaches
 // its goal, the goal still holds if any undrawn messages and alternatives stop. Without any route but the
-// first, that fails. The end of a wait is not required at a node that crashes. The figure names or counts
-// each route, and concludes with the verdict of verify.
+// first, that fails. The end of a wait is not required at a node that crashes. The figure draws or counts
+// each route, and concludes with the verdict of verify. Each of its panels is one run, with all its faults and the
+// messages of its derivation, at any height.
 func Routes() Law { return routed(func(*causes.Outcome) {}) }
 
 // routed is [Routes] for outcomes that a function has edited.
@@ -48,7 +49,7 @@ func routed(edit func(*causes.Outcome)) Law {
 		check:     check,
 		additions: []func(*generator){fallback, answeredWait},
 		decides:   0.5,
-		evidence:  []string{"sufficient routes", "several routes", "undrawn kind", "pass", "counterexample", "wait"},
+		evidence:  []string{"sufficient routes", "several routes", "undrawn kind", "pass", "counterexample", "wait", "recovery"},
 		share:     0.5,
 	}
 }
@@ -178,6 +179,10 @@ func (t *trial) noteRoutes(outcome *story.Outcome, tested int) {
 	}
 	if len(outcome.Routes) > 0 {
 		t.checked("several routes")
+	}
+	isRecovery := func(p *story.Panel) bool { return p.Route == nil && !p.Refutes && len(p.OwnFaults()) > 0 }
+	if slices.ContainsFunc(outcome.Panels, isRecovery) {
+		t.checked("recovery")
 	}
 	if outcome.Search.Guards != nil {
 		t.checked("guard")

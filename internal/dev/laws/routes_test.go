@@ -31,7 +31,8 @@ func TestRoutesRejectsFalseFigures(t *testing.T) {
 			found := o.Story.Outcome.Search
 			found.Routes = append(found.Routes, new(*found.Routes[len(found.Routes)-1]))
 		},
-		"missing route":    removing(func(it scene.Item) bool { return it.Edge != nil }),
+		"missing route":    removing(func(it scene.Item) bool { return it.Class == "panel" }),
+		"dropped message":  removing(func(it scene.Item) bool { return it.Edge != nil }),
 		"wrong conclusion": removing(func(it scene.Item) bool { return it.Class == "falsifier" }),
 	} {
 		if !routed(edit).Rejects(t.Context(), kind) {

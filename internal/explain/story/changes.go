@@ -26,6 +26,17 @@ func (x *Index) findGain(f eval.FactID) *Step {
 	return x.gainAt(f)
 }
 
+// beginning returns the same tuple in the first round from which it has held without a break.
+func (x *Index) beginning(f eval.FactID) eval.FactID {
+	for {
+		before, held := x.heldBefore(f)
+		if !held {
+			return f
+		}
+		f = before
+	}
+}
+
 // heldBefore returns the same tuple in the previous step of its node.
 func (x *Index) heldBefore(f eval.FactID) (_ eval.FactID, held bool) {
 	fact := x.Run.Fact(f)

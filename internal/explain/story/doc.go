@@ -32,6 +32,12 @@
 // each message it needs (redundancy.go, trials.go) and the messages that it needs without reading
 // them (indirect.go), and [Story.Against] the step that a fixed program takes differently.
 //
+// # Panels
+//
+// [Story.Split] gives a goal one [Panel] for each run that its lineage draws (panel.go): the story's own, those of the
+// routes, and the recoveries that concrete runs find (recovery.go, recovery_faults.go). A panel has its faults where
+// they strike (panel_faults.go), and omits its repetitions and the prefix that it shares with the first (panel_fold.go).
+//
 // # Invariants
 //
 // Package internal/dev/causes checks these on the run.

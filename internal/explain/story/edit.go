@@ -119,11 +119,6 @@ func (s *Story) Apply(e Edit) {
 	}
 	b.findEndings()
 	b.sort()
-	if s.Outcome != nil && e.Hide != nil {
-		for _, r := range s.Outcome.Routes {
-			r.Apply(Edit{Hide: e.Hide})
-		}
-	}
 }
 
 // withoutRetransmissions drops the messages that repeat an earlier one of some steps, unless a chart draws

@@ -29,7 +29,6 @@ type Index struct {
 	collected     map[eval.FactID]*reads
 	gains         map[eval.FactID]*Step
 	ticks         map[*Step]bool
-	struck        traffic // of the latest counterexample of [Index.Strikes]
 	// ofGoal is set if the steps explain a goal. They must suffice for it, so a renewal is a Gain too.
 	ofGoal    bool
 	continued map[[2]eval.FactID]bool // caches [Index.continues]

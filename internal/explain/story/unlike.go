@@ -6,9 +6,9 @@ import (
 	"molly/eval"
 )
 
-// Unlike returns the messages of a story and of its routes that another program does not send. It reads
-// the whole run of the other story, because a derivation has only some of its messages. A route is compared
-// with the other program's run under the faults of that route.
+// Unlike returns the messages of a story and of its panels that another program does not send. It reads
+// the whole run of the other story, because a derivation has only some of its messages. A later panel is compared
+// with the other program's run under the faults of that panel.
 func (s *Story) Unlike(other *Story) map[*Step]bool {
 	unlike := map[*Step]bool{}
 	compare := func(own *Story, runs ...*Index) {
@@ -20,31 +20,43 @@ func (s *Story) Unlike(other *Story) map[*Step]bool {
 		}
 	}
 	compare(s, other.Index)
-	for _, route := range s.Derivations()[1:] {
+	for i, p := range s.Panels() {
+		if i == 0 {
+			compare(p.Story, other.Index)
+			continue
+		}
 		var runs []*Index
 		for _, derivation := range other.Derivations() {
 			runs = append(runs, derivation.Index)
 		}
-		run, err := other.Run.Evaluator.Run(s.Index.ctx, route.Run.Spec, route.Run.Scenario)
+		run, err := other.Run.Evaluator.Run(s.Index.ctx, p.Run.Spec, p.Run.Scenario)
 		if err == nil { // otherwise no run confirms a difference
-			compare(route, append(runs, newBuilder(s.Index.ctx, run, run.Deliveries).Index)...)
+			compare(p.Story, append(runs, newBuilder(s.Index.ctx, run, run.Deliveries).Index)...)
 		}
 	}
 	return unlike
 }
 
-// RoutesUnlike returns the other routes to the goal whose faults make another program miss its goal.
-func (s *Story) RoutesUnlike(other *Story) (unlike []*Route) {
-	if s.Outcome == nil || other.Outcome == nil {
-		return nil
-	}
-	for _, r := range s.Outcome.Routes {
-		run, err := other.Run.Evaluator.Run(s.Index.ctx, r.Run.Spec, r.Run.Scenario)
-		if err == nil && !other.Outcome.Goal.Holds(run) {
-			unlike = append(unlike, r)
+// PanelsUnlike returns the later panels whose faults make another program miss its goal.
+func (s *Story) PanelsUnlike(other *Story) (unlike []*Panel) {
+	for i, p := range s.Panels() {
+		if i == 0 || p.Refutes || other.Outcome == nil {
+			continue
+		}
+		run, err := other.Run.Evaluator.Run(s.Index.ctx, p.Run.Spec, p.Run.Scenario)
+		if err == nil && !other.goalIn(run).Holds(run) {
+			unlike = append(unlike, p)
 		}
 	}
 	return unlike
+}
+
+// Panels returns those of the outcome, or nil.
+func (s *Story) Panels() []*Panel {
+	if s.Outcome == nil {
+		return nil
+	}
+	return s.Outcome.Panels
 }
 
 // NewlyNeeded lists the messages that the goal needs, although another program sends them too and reaches

@@ -27,7 +27,7 @@ type Adversary struct {
 func NewAdversary(
 	ctx context.Context, run *eval.Run, anyInputs bool, c *circuit.Circuit, g eval.Gates,
 ) (*Adversary, error) {
-	run, err := withNearbyFaults(ctx, run)
+	run, err := WithNearbyFaults(ctx, run)
 	if err != nil {
 		return nil, err
 	}

@@ -39,7 +39,7 @@ func (p Precondition) Violated(run *eval.Run) bool {
 // any other says nothing about the invariant. The inputs and choices of the run stay as they are. The
 // error is the context's.
 func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (Cut, error) {
-	run, err := withNearbyFaults(ctx, run)
+	run, err := WithNearbyFaults(ctx, run)
 	if err != nil {
 		return Cut{Unknown: true}, context.Cause(ctx)
 	}

@@ -150,7 +150,7 @@ func (s Support) Losses(ctx context.Context, run *eval.Run, goal Goal) (faults [
 	if !run.Spec.Async || run.Spec.Reliable {
 		return nil, nil
 	}
-	if run, err = withNearbyFaults(ctx, run); err != nil {
+	if run, err = WithNearbyFaults(ctx, run); err != nil {
 		return nil, err
 	}
 	spec, arrived := run.Spec, arrivedIn(run)

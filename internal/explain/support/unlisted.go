@@ -16,9 +16,9 @@ import (
 
 var errUnlisted = errors.New("the listed faults have no cut, but the failure model has others")
 
-// withNearbyFaults repeats a run with a program that also lists its [nearbyFaults]. It returns the
+// WithNearbyFaults repeats a run with a program that also lists its [nearbyFaults]. It returns the
 // run itself if the program lists all faults.
-func withNearbyFaults(ctx context.Context, run *eval.Run) (*eval.Run, error) {
+func WithNearbyFaults(ctx context.Context, run *eval.Run) (*eval.Run, error) {
 	spec := run.Spec
 	if !spec.HasUnlistedFaults() {
 		return run, nil

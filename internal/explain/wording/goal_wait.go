@@ -11,12 +11,20 @@ import (
 
 // endOfWait writes a goal that is the end of a wait, in terms of the tuple that waits.
 func (w Labeler) endOfWait() (text string, isWait bool) {
+	wait, ends := w.waitOfGoal()
+	if !ends {
+		return "", false
+	}
+	return w.Word("Goal: the wait "+wait+" ends", "¬"+wait) + w.deadline(), true
+}
+
+// waitOfGoal writes the tuple whose end is the goal, or reports that the goal is another.
+func (w Labeler) waitOfGoal() (text string, ends bool) {
 	tuple, ends := w.Index.EndedWait(w.Outcome.Tuples[0])
 	if !ends {
 		return "", false
 	}
-	wait := strings.Join(w.claims([]story.Claim{{Fact: tuple, Holds: true}}), "")
-	return w.Word("Goal: the wait "+wait+" ends", "¬"+wait) + w.deadline(), true
+	return strings.Join(w.claims([]story.Claim{{Fact: tuple, Holds: true}}), ""), true
 }
 
 // longWait writes how a counterexample violates a transient declaration.

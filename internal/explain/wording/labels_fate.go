@@ -49,7 +49,7 @@ func (w Labeler) repetition(s *story.Step) string {
 			fmt.Sprintf(" (@%d, %d, …)", s.Time, s.Time+w.Look(s).Period))
 	case s.Message().Delivery.Lost && len(w.Look(s).Again) > 0 && w.Look(s).Varies:
 		return " …"
-	case !w.Charted || len(w.Look(s).Again) == 0 || s.Message().Delivery.Lost:
+	case (!w.Charted && !w.Paneled) || len(w.Look(s).Again) == 0 || s.Message().Delivery.Lost:
 		return ""
 	case w.Look(s).Varies:
 		return fmt.Sprintf(" …\u00a0×%d", len(w.Look(s).Again)+1)

@@ -43,33 +43,47 @@ func (w Labeler) purpose(r *story.Route) string {
 	return w.Word(verb, "") + strings.Join(clauses, ", ")
 }
 
-// Route names a route to the goal, with its purpose. That of the run has the number 1.
-func (w Labeler) Route(number int, r *story.Route) string {
-	name := fmt.Sprintf(w.Word("route %d", "(%d)"), number)
-	if purpose := w.purpose(r); purpose != "" {
-		return name + w.Word(", ", " ") + purpose
-	}
-	return name
-}
-
-// Routes writes what a figure that draws some routes, besides that of the run, leaves out of the
-// routes to its goal, and whether they suffice. It may return "".
-func (w Labeler) Routes(drawn []*story.Route) string {
+// Routes writes what a figure leaves out of the runs to its goal, and whether the drawn steps suffice. A figure
+// of one run has no panels. It may return "".
+func (w Labeler) Routes(drawn []*story.Panel) string {
 	if w.Outcome == nil || w.Outcome.Search == nil {
 		return ""
 	}
+	all := w.Outcome.Panels
+	dropped := slices.DeleteFunc(slices.Clone(all), func(p *story.Panel) bool { return p.Refutes || slices.Contains(drawn, p) })
 	undrawn := slices.DeleteFunc(slices.Clone(w.Outcome.Routes), func(r *story.Route) bool {
-		return slices.Contains(drawn, r)
+		return slices.ContainsFunc(all, func(p *story.Panel) bool { return p.Route == r })
 	})
 	if w.Neutral {
-		return w.neutralRoutes(len(undrawn))
+		return w.neutralRoutes(len(undrawn) + len(dropped))
 	}
-	sentences := []string{w.variants(1, len(drawn) > 0, w.Outcome.OtherLinks)}
-	for i, r := range drawn {
-		sentences = append(sentences, w.variants(i+2, true, r.Outcome.OtherLinks))
+	first := "The same steps"
+	if len(drawn) > 1 {
+		first = "The steps of\u00a0" + w.PanelName(0)
 	}
-	sentences = append(sentences, w.undrawn(undrawn), w.sufficiency())
-	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), ". ")
+	sentences := []string{w.variants(first, w.Outcome.OtherLinks)}
+	for i, p := range drawn {
+		if p.Route != nil {
+			sentences = append(sentences, w.variants("The steps of\u00a0"+w.PanelName(i), p.Route.Outcome.OtherLinks))
+		}
+	}
+	isEmpty := func(s string) bool { return s == "" }
+	sentences = slices.DeleteFunc(sentences, isEmpty)
+	hasOthers := len(sentences) > 0 || w.Indirect() != "" // that line precedes this one
+	sentences = append(sentences, w.dropped(dropped), w.undrawn(undrawn), w.sufficiency(drawn, hasOthers))
+	return strings.Join(slices.DeleteFunc(sentences, isEmpty), ". ")
+}
+
+// dropped names the panels for which a figure has no room.
+func (w Labeler) dropped(panels []*story.Panel) string {
+	var conditions []string
+	for _, p := range panels {
+		conditions = append(conditions, w.panelCondition(p))
+	}
+	if conditions == nil {
+		return ""
+	}
+	return numeral.Count(len(panels), "run") + " not shown: " + strings.Join(conditions, "; ")
 }
 
 func (w Labeler) neutralRoutes(undrawn int) string {
@@ -85,12 +99,8 @@ func (w Labeler) neutralRoutes(undrawn int) string {
 }
 
 // variants writes the links that a route uses only after other faults.
-func (w Labeler) variants(number int, numbered bool, links [][2]string) string {
+func (w Labeler) variants(name string, links [][2]string) string {
 	const mostLinks = 4
-	name := "The same steps"
-	if numbered {
-		name = fmt.Sprint("The steps of route\u00a0", number)
-	}
 	if len(links) == 0 {
 		return ""
 	} else if len(links) > mostLinks {
@@ -126,23 +136,20 @@ func (w Labeler) undrawn(routes []*story.Route) string {
 	return text + subject + strings.Join(traits, ", and ")
 }
 
-// sufficiency writes whether the routes explain a pass.
-func (w Labeler) sufficiency() string {
+// sufficiency writes whether the drawn steps explain a pass. hasOthers is set if the caption has named further ones.
+func (w Labeler) sufficiency(drawn []*story.Panel, hasOthers bool) string {
 	found, v := w.Outcome.Search, w.Outcome.Verdict
-	passes, count := v != nil && v.Pass != "" && found.AnyInputs, len(found.Routes)
+	passes := v != nil && v.Pass != "" && found.AnyInputs
 	if passes && v.Routes != nil && found.Includes(v.Routes) {
 		found = v.Routes // a fix is drawn under the bounds of the flawed spec, but was searched under its own
 	}
 	if !found.Complete || (passes && found.Missed) {
 		return "Other routes were not determined"
-	} else if !passes {
+	} else if !passes || !w.Outcome.CoveredBy(drawn) {
 		return ""
 	}
-	text := "This route suffices"
-	if count > 1 {
-		text = fmt.Sprintf("The %d routes suffice", count)
-	}
-	if w.Indirect() != "" { // that line precedes this one
+	text := "The drawn steps suffice"
+	if hasOthers {
 		text = "With those, " + strings.ToLower(text)
 	}
 	spec := found.Run.Spec

@@ -34,6 +34,9 @@ func (p Prose) TimesOut(s *story.Step) string {
 
 // timeout writes the label of a Timeout. It has no room for several tuples.
 func (w Labeler) timeout(s *story.Step) string {
+	if w.Paneled && !w.Neutral {
+		return w.panelTimeout(s)
+	}
 	timeout := s.Timeout()
 	subject := w.Relation(timeout.Timer)
 	if len(timeout.Derives) == 1 {

@@ -52,26 +52,6 @@ func (w Labeler) about(run *eval.Run) Labeler {
 	return w
 }
 
-// Strikes writes the faults of a counterexample that hit the messages and the node of one box, or returns
-// "". If isFinal is set, none of those messages is sent again.
-func (w Labeler) Strikes(run *eval.Run, ofMessages []failure.Fault, isFinal bool, ofNode []failure.Fault) string {
-	var parts []string
-	if len(ofMessages) > 0 {
-		text := w.about(run).Faults(ofMessages, run)
-		if isFinal {
-			text += w.Word(" (not resent)", "")
-		}
-		parts = append(parts, text)
-	}
-	if len(ofNode) > 0 {
-		parts = append(parts, w.Faults(ofNode, run))
-	}
-	if parts == nil {
-		return ""
-	}
-	return w.Word("counterexample: ", "⊥: ") + strings.Join(parts, ", ")
-}
-
 // otherInputs writes the inputs and choices that a scenario adds to the figure's run, as a clause. It
 // returns "" if both have the same.
 func (w Labeler) otherInputs(sc failure.Scenario) string {

@@ -50,11 +50,6 @@ func (f *Faults) Given() bool {
 	return false
 }
 
-// Add lists a fault as if its flag were given.
-func (f *Faults) Add(fault failure.Fault) {
-	*f.texts[fault.Kind] = append(*f.texts[fault.Kind], fault.Flag())
-}
-
 // Parse reads the faults. Their tuples are not yet resolved; see [failure.Inputs.Find].
 func (f *Faults) Parse(nodes []string) ([]failure.Fault, error) {
 	var faults []failure.Fault

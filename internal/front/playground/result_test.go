@@ -132,7 +132,7 @@ func TestFiles(t *testing.T) {
 	v.release()
 	v.verified("proved: relay.ded recovers within 1 round")
 	v.click("#tab-lineage")
-	v.Expect(`/in\sround\s10[^]*Proved: [^]*The 2 routes suffice/.test(document.getElementById("view-lineage").textContent)`, "true")
+	v.Expect(`/\(b\) If [^]*Proved: [^]*The drawn steps suffice/.test(document.getElementById("view-lineage").textContent)`, "true")
 	v.picture("two files")
 	v.write("bcast(N, P) :-", "garbage")
 	v.Wait(`document.querySelector("#findings .error")`)

@@ -34,6 +34,7 @@ type chart struct {
 	bands, lines, boxes []scene.Item // the layers, from the back
 	late                []scene.Item // the layer between bands and lines, from the front
 	shows               map[string]bool
+	earlier             int // the items of the previous panels, so that IDs stay unique
 
 	shares []float64 // where late messages prefer to run, as a share of the lane from their receiver
 	hidden int       // how often a text lies on such a message
@@ -60,9 +61,30 @@ func Draw(content Script, o Options) (best *scene.Scene) {
 }
 
 func (c *chart) draw() *scene.Scene {
+	for _, p := range c.Panels { // the lanes must suit all
+		c.Last, c.Messages, c.Chips = max(c.Last, p.Last), slices.Concat(c.Messages, p.Messages), slices.Concat(c.Chips, p.Chips)
+	}
 	c.measure()
-	heads := c.heads()
+	items := c.heads()
 	c.bottom = c.header
+	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{Line(0, c.header, c.W, c.header, c.Pen(c.Ink, 0.5))}}
+	for _, p := range c.Panels {
+		items = append(items, c.panel(p)...)
+	}
+	if c.Panels == nil {
+		c.rounds()
+	}
+	rules.Shapes = append(rules.Shapes, Line(0, c.bottom, c.W, c.bottom, c.Pen(c.Ink, 0.5)))
+	if c.Panels == nil {
+		items = slices.Concat(c.bands, c.lifelines(), items, c.drawBars(), []scene.Item{rules}, c.allLines(), c.boxes)
+	} else {
+		items = append(items, rules)
+	}
+	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
+}
+
+// rounds draws the messages and boxes of one run.
+func (c *chart) rounds() {
 	c.openEarlierBars()
 	c.sentAt, c.arrivingAt = map[int][]*Message{}, map[int][]*Message{}
 	for _, m := range c.Messages {
@@ -79,12 +101,6 @@ func (c *chart) draw() *scene.Scene {
 		}
 	}
 	c.landRemaining()
-	rule := c.Pen(c.Ink, 0.5)
-	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{
-		Line(0, c.header, c.W, c.header, rule), Line(0, c.bottom, c.W, c.bottom, rule),
-	}}
-	items := slices.Concat(c.bands, c.lifelines(), heads, c.drawBars(), []scene.Item{rules}, c.allLines(), c.boxes)
-	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
 }
 
 // allLines returns the arrows and leaders, from the back.

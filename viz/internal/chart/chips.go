@@ -188,7 +188,7 @@ func (c *chart) chip(ch Chip) {
 		Data:   Attributes("node", ch.Nodes[0], "time", strconv.Itoa(ch.Time), "faults", ch.Faults),
 		Tuples: ch.Tuples,
 		Shapes: append(shapes, c.Text(text, b.Centre().X-text.W/2, b.Y0+0.15*c.Em)...),
-		Node:   &scene.Node{ID: fmt.Sprint("box ", len(c.boxes)), Label: ch.Text, Box: b, Form: "box", Style: frame},
+		Node:   &scene.Node{ID: fmt.Sprint("box ", c.earlier+len(c.boxes)), Label: ch.Text, Box: b, Form: "box", Style: frame},
 	})
 	c.noteAbsence(ch, b.Centre().Y)
 	c.noteOperation(ch, b.Centre().Y)

@@ -38,6 +38,7 @@ type Script struct {
 	Loop     Loop
 	Messages []*Message
 	Chips    []Chip
+	Panels   []Panel // if not nil, they replace Last, Messages and Chips
 	Footer   []Paragraph
 	MarkKey  string   // the legend of the marked steps, if any
 	Key      []string // further entries of the legend

@@ -442,7 +442,7 @@ func (c *chart) message(a *arrow, route []scene.Point, pen scene.Pen, late bool)
 	path := scene.Polyline(stroke...).Drawn(pen)
 	sender, receiver := a.From, a.To
 	tuples, _ := json.Marshal(a.tuples) // strings always encode
-	id := len(c.late) + len(c.lines)
+	id := c.earlier + len(c.late) + len(c.lines)
 	ends := [2]string{fmt.Sprint("from ", id), fmt.Sprint("to ", id)}
 	items := []scene.Item{{
 		Class: class,

@@ -129,7 +129,9 @@ func TestFaultWithoutEffectIsAtItsRound(t *testing.T) {
 func TestCaptionAndFooterHaveEverySentence(t *testing.T) {
 	prose := func(s *scene.Scene) (lines []string) {
 		for _, it := range s.Items {
-			if it.Node == nil && it.Edge == nil && it.Class != "key" {
+			if it.Class == "violation" { // the panels and their goal end here
+				lines = nil
+			} else if it.Node == nil && it.Edge == nil && it.Class != "key" {
 				lines = append(lines, it.Title)
 			}
 		}

@@ -43,10 +43,10 @@ func TestNewMessageHasItsOwnRow(t *testing.T) {
 func TestNewRouteIsMarked(t *testing.T) {
 	before := drawnOutcome(t, "pager", `paged("ph", "db")`, 8, "Share=0").Story
 	after := drawnOutcome(t, "pager", `paged("ph", "db")`, 8).Story
-	if len(after.RoutesUnlike(before)) == 0 {
+	if len(after.PanelsUnlike(before)) == 0 {
 		t.Error("the fix adds no route")
 	}
-	if n := len(after.RoutesUnlike(after)); n > 0 {
+	if n := len(after.PanelsUnlike(after)); n > 0 {
 		t.Errorf("a program differs from itself in %d routes", n)
 	}
 }

@@ -98,10 +98,10 @@ func TestRoutes(t *testing.T) {
 	}{
 		{"delivery/simple", `log("b", "hello")@4`, 0, "Smallest cut (goal in round 4): loss a→b @1"},
 		{"delivery/retry", `log("b", "hello")@4`, 0, "Smallest cut while the invariant requires the goal|crash of a @2"},
-		{"delivery/classic", `log("b", "hello")@4`, 1, "@2 or 3|by either route|route 2, needed after loss a→b @1"},
-		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 3 attempts|any of 2 attempts|No cut: the goal holds whenever"},
+		{"delivery/classic", `log("b", "hello")@4`, 1, "(a) Without faults|(b) If copy from a to b is lost"},
+		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 2 attempts|No cut: the goal holds whenever"},
 		{"commit/2pc-ctp", `decided("a", "commit")`, 0, "decision(commit)"},
-		{"commit/3pc", `decided("a", "commit")`, 1, "route 2, needed if C crashes @5"},
+		{"commit/3pc", `decided("a", "commit")`, 1, "(b) If C crashes"},
 	}
 	for _, c := range volume.Sample(2, cases) {
 		q := must(must(molly.Load(t.Context(), c.spec)).Question(molly.Options{}))
@@ -113,6 +113,10 @@ func TestRoutes(t *testing.T) {
 		if got := len(outcome.Story.Outcome.Routes); got != c.routes {
 			t.Errorf("%s has %d other routes, want %d", c.spec, got, c.routes)
 		}
+		counts := strings.Contains(visibleText(figure.Chart(outcome.Story, column)), "other route")
+		if err := outcome.Story.Split(t.Context()); err != nil {
+			t.Fatal(err)
+		}
 		lineage := figure.Lineage(outcome.Story, column)
 		checkFits(t, c.spec, lineage.Scene)
 		for want := range strings.SplitSeq(c.texts, "|") {
@@ -120,7 +124,6 @@ func TestRoutes(t *testing.T) {
 				t.Errorf("the lineage of %s lacks %q:\n%s", c.spec, want, visibleText(lineage))
 			}
 		}
-		counts := strings.Contains(visibleText(figure.Chart(outcome.Story, column)), "other route")
 		if counts != (c.routes > 0) {
 			t.Errorf("the chart of %s counts other routes: %v", c.spec, counts)
 		}

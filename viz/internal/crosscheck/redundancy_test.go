@@ -43,7 +43,7 @@ func TestLineagesShowRedundancy(t *testing.T) {
 		has, lacks         string
 	}{
 		{"backup", `post("x", 1)`, "Wait=1", 8,
-			"b1, b2 @3 store|route 2, needed if p crashes|any 1 of 2|" +
+			"(b) If p crashes|any 1 of 2|" +
 				"No cut: the goal holds whenever", "redundant"},
 		{"backup", `post("x", 1)`, "Wait=0", 8, "Smallest cut while the invariant requires the goal|crash of p @3", "No cut"},
 		{"backup", `acked("c", "x", 1)`, "Wait=1 role backup=b1..b9", 5,
@@ -92,7 +92,8 @@ func TestLabelsHoldInTheWholeSpec(t *testing.T) {
 		for _, p := range outcome.CheckLabels(t.Context()) {
 			t.Errorf("%s: %s: %s", c.spec, p.Kind, p.Detail)
 		}
-		text := visibleText(figure.Figure{Scene: outcome.Lineage})
+		outcome.Story.Outcome.Panels = nil // a graph has the attempts of each message
+		text := visibleText(figure.Lineage(outcome.Story, column))
 		for want := range strings.SplitSeq(c.has, "|") {
 			if !strings.Contains(text, want) {
 				t.Errorf("the lineage of %s lacks %q:\n%s", c.spec, want, text)
@@ -179,22 +180,10 @@ func TestFalseLineagesAreRejected(t *testing.T) {
 	}
 }
 
-// A route that does not fit is one box, and one line states that all messages are resent.
-func TestLongRouteIsFolded(t *testing.T) {
+// A later panel omits the rounds that it shares with the first.
+func TestSharedPrefixIsOmitted(t *testing.T) {
 	tier.Slow(t, "measures two long routes")
 	outcome := drawnOutcome(t, "standby", `replied("c")`, 18)
-	short := column
-	short.Height = 80 * millimetre
-	outcome.Lineage = figure.Lineage(outcome.Story, short).Scene
-	for _, p := range outcome.Check(t.Context(), nil) {
-		t.Errorf("%s: %s", p.Kind, p.Detail)
-	}
-	text := visibleText(figure.Figure{Scene: outcome.Lineage})
-	wanted := []string{"folded: 14 messages", "route 2, needed if l1 crashes @6", "Resent if lost: all messages"}
-	for _, want := range wanted {
-		if !strings.Contains(text, want) || outcome.Lineage.H > short.Height {
-			t.Errorf("the lineage lacks %q, or is too tall with %.0f mm:\n%s",
-				want, outcome.Lineage.H/millimetre, text)
-		}
-	}
+	checkOutcome(t, outcome)
+	checkText(t, visibleText(figure.Figure{Scene: outcome.Lineage}), "(b) If l1 crashes|before round 6 as in (a)|Resent if lost: ")
 }

@@ -3,8 +3,6 @@ package crosscheck
 import (
 	"testing"
 
-	"molly"
-	"molly/internal/dev/causes"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )
@@ -21,9 +19,7 @@ func slantedHeads(f figure.Figure) (n int) {
 
 // Arrows get the height that a lineage has to spare, and no more.
 func TestArrowsGetSpareHeight(t *testing.T) {
-	q := must(must(molly.Load(t.Context(), "delivery/redun")).Question(molly.Options{}))
-	run := must(q.Run(t.Context(), nil)).Run
-	told := must(causes.Reach(t.Context(), run, must(q.Goal(`log("b", "hello")@4`)).Matches(run)[0])).Story
+	told := drawnOutcome(t, "unanimous", `passed("c")`, 5).Story
 	roomy := figure.Lineage(told, column)
 	if n := slantedHeads(roomy); n > 0 {
 		t.Errorf("%d arrowheads of a small lineage are slanted", n)

@@ -189,10 +189,17 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	c.footer(&out, steps)
 	out.Footer = append(out.Footer, c.gaps(steps, undrawn))
 	operations, steps := c.operations(nodes, steps)
-	steps = c.words.Abridge(steps)
 	for _, n := range nodes {
 		out.Nodes = append(out.Nodes, c.words.Name(n))
 	}
+	c.addSteps(&out, steps, operations)
+	c.addKey(&out)
+	return out
+}
+
+// addSteps adds the arrows and boxes of some steps of one run, those of its operations, and the notes.
+func (c *canvas) addSteps(out *chart.Script, steps []*story.Step, operations []chart.Chip) {
+	steps = c.words.Abridge(steps)
 	type place struct {
 		node string
 		time int
@@ -232,8 +239,6 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	for _, n := range notes {
 		out.Chips = append(out.Chips, c.noteChip(n, true))
 	}
-	c.addKey(&out)
-	return out
 }
 
 // noteChip returns the box of a note. last puts it after the messages of its round.
@@ -288,7 +293,7 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: d.Time,
 		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(c.words.AllFaults(s)),
 		Lost: d.Lost, Bends: s.Delayed() || d.AfterEnd, Faulty: true, Duplicate: d.Copy,
-		Resent: d.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s),
+		Resent: d.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s) || c.differs(s),
 		Broadcast: c.words.Broadcast(s), Buffering: c.words.Buffering(s), Read: s.Message().Arrives,
 		Signed: c.words.HasInputSign(s), Faded: c.words.OnlyInAttack(s),
 	}

@@ -22,7 +22,6 @@ func (c *canvas) markExchanges(boxes []*vertex) {
 	type kind struct {
 		label string
 		time  int
-		route *story.Route
 	}
 	var kinds []kind
 	messages, boxOf := map[kind][]*story.Step{}, map[*story.Step]*vertex{}
@@ -31,7 +30,7 @@ func (c *canvas) markExchanges(boxes []*vertex) {
 			if s.Kind != story.Message || c.words.Fate(s) != "" {
 				continue
 			}
-			k := kind{c.words.Label(s), s.Time, v.route}
+			k := kind{c.words.Label(s), s.Time}
 			if messages[k] == nil {
 				kinds = append(kinds, k)
 			}
@@ -39,11 +38,7 @@ func (c *canvas) markExchanges(boxes []*vertex) {
 		}
 	}
 	for _, k := range kinds {
-		run := c.words.Story
-		if k.route != nil {
-			run = k.route.Story
-		}
-		x := c.exchangeOf(run, messages[k])
+		x := c.exchangeOf(messages[k])
 		if x == nil {
 			continue
 		}
@@ -63,14 +58,14 @@ type link [2]string
 
 // exchangeOf returns the exchange among the equal messages of a round, or nil. A derivation reads only a
 // quorum at each receiver, so the run decides whether a sender reaches all of them.
-func (c *canvas) exchangeOf(run *story.Story, equal []*story.Step) *exchange {
+func (c *canvas) exchangeOf(equal []*story.Step) *exchange {
 	differsInPart := len(c.splitByDifference([][]*story.Step{equal})) > 1
 	if len(equal) < 2 || differsInPart || slices.ContainsFunc(equal, c.words.IsMarked) {
 		return nil
 	}
 	x := &exchange{label: c.words.Label(equal[0]), messages: slices.Clone(equal)}
 	x.receivers = c.nodesAmong(equal, receiverOf)
-	sent := c.linksLike(run, equal[0])
+	sent := c.linksLike(equal[0])
 	x.messages = slices.DeleteFunc(x.messages, func(m *story.Step) bool {
 		return slices.ContainsFunc(x.receivers, func(to string) bool { return to != m.Node && !sent[link{m.Node, to}] })
 	})
@@ -101,10 +96,10 @@ func (c *canvas) nodesAmong(messages []*story.Step, end func(*story.Step) string
 	})
 }
 
-// linksLike returns the links on which a run delivers a message like a given one, in the same round.
-func (c *canvas) linksLike(run *story.Story, like *story.Step) map[link]bool {
+// linksLike returns the links on which the run delivers a message like a given one, in the same round.
+func (c *canvas) linksLike(like *story.Step) map[link]bool {
 	links, payload := map[link]bool{}, c.words.Payload(like.Tuple)
-	for _, m := range run.Index.Messages {
+	for _, m := range c.words.Index.Messages {
 		isAlike := m.Time == like.Time && m.Tuple.Relation == like.Tuple.Relation
 		if isAlike && !m.Lost() && !m.Late() && c.words.Payload(m.Tuple) == payload {
 			links[link{m.Node, m.To}] = true

@@ -10,10 +10,10 @@ import (
 	"molly/viz/scene"
 )
 
-// difference has the messages and routes that a lineage marks, because the other program differs in them.
+// difference has the messages and panels that a lineage marks, because the other program differs in them.
 type difference struct {
 	messages map[*story.Step]bool
-	routes   []*story.Route
+	panels   []*story.Panel
 	legend   string
 }
 
@@ -35,30 +35,38 @@ func LineagesBesideFix(before, after *story.Story, o Options) *scene.Scene {
 	o.BesideFix = true
 	return scene.Pair(o.Style, func(style scene.Style) *scene.Scene {
 		left := o
-		left.Style, left.Title = style, titles[0]
-		left.difference = difference{before.Unlike(after), before.RoutesUnlike(after), "removed by the fix"}
+		left.Style, left.Title, left.half = style, titles[0], "a"
+		left.difference = difference{before.Unlike(after), before.PanelsUnlike(after), "removed by the fix"}
 		return Lineage(before, left).Scene
 	}, func(style scene.Style) *scene.Scene {
 		right := o
 		right.Style, right.Title, right.Notes, right.Number = style, titles[1], nil, false
+		right.half = "b"
 		return LineageOfFix(before, after, right).Scene
 	})
 }
 
 // effectOfFix returns the messages to mark after a fix, and a legend that is true of them.
 func effectOfFix(before, after *story.Story) difference {
-	d := difference{after.Unlike(before), after.RoutesUnlike(before), "new or changed with the fix"}
+	d := difference{after.Unlike(before), after.PanelsUnlike(before), "new or changed with the fix"}
 	for _, m := range withOtherRedundancy(before, after) {
 		d.messages[m] = true
 	}
 	needed := after.NewlyNeeded(before)
-	if len(needed) > 0 && len(d.messages)+len(d.routes) > 0 {
+	if len(needed) > 0 && len(d.messages)+len(d.panels) > 0 {
 		d.legend += ", or needed only with it"
 	} else if len(needed) > 0 {
 		d.legend = "needed only with the fix"
 	}
 	for _, m := range needed {
 		d.messages[m] = true
+	}
+	for _, p := range after.Panels() { // redundancy is measured on the steps of the routes
+		for _, m := range p.Visible {
+			if twin := p.Measured(m); twin != nil && d.messages[twin] {
+				d.messages[m] = true
+			}
+		}
 	}
 	return d
 }
@@ -115,18 +123,6 @@ func (c *canvas) marksDifference(row []*story.Step) bool {
 	marked := slices.ContainsFunc(row, c.differs)
 	c.hasDifference = c.hasDifference || marked
 	return marked
-}
-
-// marksRoute reports whether the route with a name differs, and notes that for the legend.
-func (c *canvas) marksRoute(name string) bool {
-	for i, r := range c.routesDrawn {
-		const firstOther = 2 // the run's own route has the number 1
-		if slices.Contains(c.difference.routes, r) && c.words.Route(firstOther+i, r) == name {
-			c.hasDifference = true
-			return true
-		}
-	}
-	return false
 }
 
 func (c *canvas) differenceKey() []caption.Entry {

@@ -1,0 +1,247 @@
+package wording
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/dedalus/datalog"
+	"molly/failure"
+	"molly/internal/base/numeral"
+	"molly/internal/explain/story"
+)
+
+// In returns the labeler for the steps of a panel.
+func (w Labeler) In(p *story.Panel) Labeler {
+	w.Story, w.batches = p.Story, nil
+	return w
+}
+
+// ProjectPanels is [Labeler.Project] for several runs, in which a message must look the same.
+func (w *Labeler) ProjectPanels(panels []*story.Panel) {
+	w.idle = map[datalog.RelID][]int{}
+	for _, p := range panels {
+		own := p.IdleColumns(p.Visible)
+		for _, s := range p.Visible {
+			r := s.Tuple.Relation
+			if columns, known := w.idle[r]; known {
+				w.idle[r] = slices.DeleteFunc(columns, func(column int) bool { return !slices.Contains(own[r], column) })
+			} else {
+				w.idle[r] = slices.Clone(own[r])
+			}
+		}
+	}
+}
+
+// PanelName names the panel with an index. In a comparison, it has the letter of its half and a number.
+func (w Labeler) PanelName(index int) string {
+	if w.Half != "" {
+		return fmt.Sprintf("(%s%d)", w.Half, index+1)
+	}
+	return fmt.Sprintf("(%c)", 'a'+index)
+}
+
+// PanelTitle writes the faults of a panel, after its name.
+func (w Labeler) PanelTitle(index int, p *story.Panel) string {
+	name, condition := w.PanelName(index), w.panelCondition(p)
+	switch {
+	case p.Refutes:
+		return name + w.Word(" Counterexample: ", " ⊥: ") + condition
+	case w.Neutral:
+		return name + " " + condition
+	}
+	return name + " " + strings.ToUpper(condition[:1]) + condition[1:]
+}
+
+// SharedPrefix writes the note on the rounds that a panel omits, or returns "".
+func (w Labeler) SharedPrefix(p *story.Panel) string {
+	if p.From == 0 {
+		return ""
+	}
+	return fmt.Sprintf(w.Word("before round\u00a0%d as in %s", "@<%d: %s"), p.From, w.PanelName(0))
+}
+
+// panelCondition writes what sets the run of a panel apart, as a clause.
+func (w Labeler) panelCondition(p *story.Panel) string {
+	const mostClauses = 3
+	own, faults := w.In(p), p.OwnFaults()
+	switch {
+	case w.Neutral:
+		return "{" + own.Faults(faults, p.Run) + "}"
+	case len(faults) == 0 && p.Route != nil:
+		return "with other inputs or choices"
+	case len(faults) == 0:
+		return "without faults"
+	}
+	clauses := own.faultClauses(own.messageClause)
+	if len(clauses) > mostClauses {
+		clauses = own.faultClauses(func(hit []*story.Step) string { return "messages are " + mishap(hit[0]) })
+	}
+	if len(clauses) == 0 {
+		return "after " + numeral.Count(len(faults), "fault")
+	}
+	return "if " + numeral.And(clauses)
+}
+
+// faultClauses describes the faults among the steps, in order. Like messages with the same fate share a clause.
+func (w Labeler) faultClauses(ofMessages func([]*story.Step) string) (clauses []string) {
+	for _, s := range w.Steps {
+		clause := ""
+		if s.Kind == story.Fault {
+			clause = w.nodeClause(s)
+		} else if mishap(s) != "" {
+			clause = ofMessages(slices.DeleteFunc(slices.Clone(w.Steps), func(m *story.Step) bool {
+				return m.Tuple.Relation != s.Tuple.Relation || mishap(m) != mishap(s)
+			}))
+		}
+		if clause != "" && !slices.Contains(clauses, clause) {
+			clauses = append(clauses, clause)
+		}
+	}
+	return clauses
+}
+
+// mishap returns what the network does to a message, or "". The failure of a node has its own clause.
+func mishap(s *story.Step) string {
+	switch d := s.Message().Delivery; {
+	case d.Lost && d.Taken.Kind.OfNode():
+	case d.Lost:
+		return "lost"
+	case d.Copy:
+		return "duplicated"
+	case s.Delayed():
+		return "delayed"
+	}
+	return ""
+}
+
+func (w Labeler) nodeClause(s *story.Step) string {
+	switch f := s.Faults[0]; {
+	case f.Kind == failure.Crash, f.Kind == failure.Pause:
+		return w.Name(s.Node) + " " + w.fault(s)
+	case f.Kind == failure.Outage:
+		return w.Name(s.Node) + " restarts"
+	case f.Kind == failure.Clock, f.Kind == failure.Offset:
+		return "the clock of " + w.Name(s.Node) + " is off"
+	case f.Kind == failure.LostWrite:
+		return w.Name(s.Node) + " loses a write"
+	case f.Kind == failure.Declared:
+		return w.Name(s.Node) + " has the " + w.fault(s)
+	}
+	return ""
+}
+
+// messageClause describes some messages of one relation that have the same mishap. It names an end of their
+// link only if the panel has such messages with another.
+func (w Labeler) messageClause(hit []*story.Step) string {
+	m := hit[0]
+	name, rounds := w.Relation(m.Tuple.Relation), map[int]bool{}
+	for _, other := range hit {
+		if other.Node != m.Node || other.To != m.To {
+			return fmt.Sprintf("%d %s messages are %s", len(hit), name, mishap(m))
+		}
+		rounds[other.Time] = true
+	}
+	hasOther := func(end func(*story.Step) string) bool {
+		return slices.ContainsFunc(w.Steps, func(other *story.Step) bool {
+			return other.Kind == story.Message && other.Tuple.Relation == m.Tuple.Relation && end(other) != end(m)
+		})
+	}
+	if hasOther(func(s *story.Step) string { return s.Node }) {
+		name += " from " + w.Name(m.Node)
+	}
+	if hasOther(func(s *story.Step) string { return s.To }) {
+		name += " to " + w.Name(m.To)
+	}
+	clause := name + " is " + mishap(m)
+	switch len(rounds) {
+	case 1:
+		return clause
+	case 2:
+		return clause + " twice"
+	}
+	return fmt.Sprintf("%s %d times", clause, len(rounds))
+}
+
+// PanelGoal writes the goal of some panels in the tuples of the protocol. It has no round, because each panel
+// shows its own. A tuple that the author names keeps the deadline to which its cut refers.
+func (w Labeler) PanelGoal(drawn []*story.Panel) string {
+	goal := w.Outcome.Tuples[0]
+	if wait, ends := w.waitOfGoal(); ends {
+		return w.attacking(w.Word("Goal: no longer "+wait, "¬"+wait))
+	}
+	if len(w.Outcome.Tuples) > 1 || goal.Relation != w.Run.Program().Post {
+		return w.Violation()
+	}
+	var texts []string
+	for _, p := range drawn {
+		text := strings.Join(w.In(p).claims(p.Goal()), ", ")
+		if text != "" && !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	name := "Goal" + strings.Join(w.propertyNames(), ",")
+	if texts == nil {
+		texts = w.claims([]story.Claim{{Fact: goal, Holds: true}})
+	}
+	if len(texts) > 1 && w.propertyNames() != nil && !w.Neutral { // the boxes have the values
+		return w.attacking(name)
+	}
+	return w.attacking(w.Word(name+": ", "") + strings.Join(texts, w.Word(", or ", " ∨ ")))
+}
+
+// Stated writes a claim at its node. One that holds has lasted too long.
+func (w Labeler) Stated(c story.Claim) string {
+	if c.Holds {
+		return w.Word("still ", "") + w.Tuple(c.Fact, w.Index.NodeOf(c.Fact))
+	}
+	return w.Word("no\u00a0", "¬") + w.Tuple(c.Fact, w.Index.NodeOf(c.Fact))
+}
+
+// panelTimeout writes a Timeout in a panel, whose next step shows its effect. It names only what that step
+// may not: a view with values, or one of several timers.
+func (w Labeler) panelTimeout(s *story.Step) string {
+	timeout := s.Timeout()
+	isOtherTimer := func(other *story.Step) bool {
+		return other.Kind == story.Timeout && other.Node == s.Node && other.Timeout().Timer != timeout.Timer
+	}
+	isOwnStep := func(other *story.Step) bool {
+		return other.Kind == story.Gain && !w.Look(other).Hidden && other.Tuple.Equal(timeout.Derives[0])
+	}
+	if len(timeout.Derives) != 1 || slices.ContainsFunc(w.Steps, isOwnStep) {
+		return "timeout"
+	}
+	if len(timeout.Derives[0].Args) > 1 || slices.ContainsFunc(w.Steps, isOtherTimer) {
+		return "timeout: " + w.Tuple(timeout.Derives[0], s.Node)
+	}
+	return "timeout"
+}
+
+// PanelRedundancy writes the sentence on the messages of the routes that are resent, or returns "".
+func (w Labeler) PanelRedundancy(drawn []*story.Panel) string {
+	var relations, others []datalog.RelID
+	fewest := story.MaxAttempts
+	for _, p := range drawn {
+		for _, s := range p.Steps {
+			if r := s.Message().Redundancy; r != nil && r.Needed > 0 && r.Resent {
+				relations, fewest = append(relations, s.Tuple.Relation), min(fewest, r.Attempts)
+			} else if s.Travels() && p.Measured(s) != nil && p.Measured(s).InDerivation() {
+				others = append(others, s.Tuple.Relation)
+			}
+		}
+	}
+	if relations == nil {
+		return ""
+	}
+	names := w.relations(relations)
+	for i, name := range names {
+		if slices.Contains(w.relations(others), name) {
+			names[i] = w.Word("some\u00a0", "…\u00a0") + name
+		}
+	}
+	text := w.Word("Resent if lost: ", "n×: ") + strings.Join(names, ", ")
+	if fewest > 1 && !w.Neutral {
+		text += fmt.Sprintf("; any of %s attempts reaches the goal%s", attempts(fewest), w.deadline())
+	}
+	return text
+}

@@ -1,0 +1,121 @@
+package crosscheck
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"molly"
+	"molly/internal/dev/causes"
+	"molly/viz/internal/figure"
+	"molly/viz/scene"
+)
+
+// postOutcome returns the panels of a tuple of post in a small spec.
+func postOutcome(t *testing.T, spec, goal string, eot, eff int) causes.Outcome {
+	t.Helper()
+	q := must(must(molly.Load(t.Context(), "testdata/small/"+spec+".ded")).Question(molly.Options{EOT: &eot, EFF: &eff}))
+	x := must(q.Run(t.Context(), nil))
+	outcome := must(causes.Reach(t.Context(), x.Run, must(q.Goal(goal)).Matches(x.Run)[0]))
+	if err := outcome.Draw(t.Context(), x, 0); err != nil {
+		t.Fatal(err)
+	}
+	return outcome
+}
+
+func TestPanelsShowARecovery(t *testing.T) {
+	for _, c := range []struct {
+		spec, goal string
+		eot, eff   int
+		texts      string
+	}{
+		// Each run has its own old value.
+		{"fallback", `post("r")`, 14, 3, "(a) Without faults|cached→shown|(b) If lookup is lost|direct→shown|Goal: mode(shown) at r"},
+		// The same messages give the goal another value.
+		{"pick", `post("a live head", "a")`, 8, 0, "follows: c|(b) If c crashes|follows: c→b"},
+		{"pulse", `post("current", "d")`, 20, 3, "(b) If reading is lost|reading(number 1)|!number 2"},
+		{"detector", `post("accuracy", "m", "w")`, 14, 7, "beat ×7|no suspects(w)|(b) If beat is lost twice|no longer suspects(w)"},
+	} {
+		outcome := postOutcome(t, c.spec, c.goal, c.eot, c.eff)
+		checkOutcome(t, outcome)
+		checkFits(t, c.spec, outcome.Lineage)
+		checkText(t, visibleText(figure.Figure{Scene: outcome.Lineage}), c.texts)
+	}
+}
+
+// Both runs store owes in round 1, although only the second reads it. One panel alone must not suggest otherwise.
+func TestCommonStateIsInBothPanels(t *testing.T) {
+	outcome := postOutcome(t, "meter", `post("m")`, 12, 3)
+	checkOutcome(t, outcome)
+	if text := visibleText(figure.Figure{Scene: outcome.Lineage}); strings.Count(text, "owes") != 2 {
+		t.Errorf("want owes in both panels:\n%s", text)
+	}
+}
+
+func TestUndeterminedRoutesHaveARecoveryOfEachKind(t *testing.T) {
+	told := postOutcome(t, "meter_faults", `post("m")`, 14, 4).Story
+	checkText(t, visibleText(figure.Lineage(told, column)), "is lost|!is delayed")
+	told.Outcome.Search.Complete = false
+	if err := told.Split(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	checkText(t, visibleText(figure.Lineage(told, column)), "is lost|is delayed|If bank restarts|Other routes were not determined")
+}
+
+func TestPanelsThatDoNotFitAreNamed(t *testing.T) {
+	told, short := postOutcome(t, "fallback", `post("r")`, 14, 3).Story, column
+	short.Height = 50 * millimetre
+	checkText(t, visibleText(figure.Lineage(told, short)), "(a) Without faults|!(b)|1 run not shown: if lookup is lost")
+}
+
+// The playground explains a tuple in the first run, so no other panel may offer one.
+func TestOnlyTheFirstPanelNamesTuples(t *testing.T) {
+	var named []string
+	for _, it := range postOutcome(t, "fallback", `post("r")`, 14, 3).Lineage.Items {
+		for _, a := range it.Data {
+			if a.Name == "label" {
+				named = append(named, a.Value)
+			}
+		}
+	}
+	checkText(t, strings.Join(named, " "), `mode("r", "shown")@4|lookup("cache", "r")@2|!fetch|!direct`)
+}
+
+func TestFalsePanelsAreRejected(t *testing.T) {
+	remove := func(class string) func([]scene.Item) []scene.Item {
+		return func(items []scene.Item) []scene.Item {
+			return slices.DeleteFunc(items, func(it scene.Item) bool { return it.Class == class })
+		}
+	}
+	postpone := func(name string) func([]scene.Item) []scene.Item {
+		return func(items []scene.Item) []scene.Item {
+			for _, it := range items {
+				if i := slices.IndexFunc(it.Data, func(a scene.Attribute) bool { return a.Name == name }); i >= 0 {
+					it.Data[i].Value += "0"
+				}
+			}
+			return items
+		}
+	}
+	for kind, edit := range map[string]func([]scene.Item) []scene.Item{
+		"dropped message": remove("message"), "dropped fault": remove("message lost"), "unstable panel": remove("input"),
+		"false arrow": postpone("sent"), "false step": postpone("time"), "false panel": postpone("faults"),
+	} {
+		outcome := postOutcome(t, "fallback", `post("r")`, 14, 3)
+		outcome.Lineage.Items = edit(outcome.Lineage.Items)
+		problems := outcome.Check(t.Context(), nil)
+		if !slices.ContainsFunc(problems, func(p causes.Problem) bool { return p.Kind == kind }) {
+			t.Errorf("no %s among %v", kind, problems)
+		}
+	}
+}
+
+func TestNoEdgeLeavesALostMessage(t *testing.T) {
+	lineage := bundledOutcome(t, "delivery/retry", `log("b", "hello")@4`, "omit=a:b:1").Lineage
+	lost := boxWith(t, lineage, "lost")
+	for _, it := range lineage.Items {
+		if it.Edge != nil && it.Edge.To == lost.Node.ID && it.Class != "edge state" {
+			t.Errorf("an %s leaves the box %q", it.Class, lost.Node.Label)
+		}
+	}
+}
