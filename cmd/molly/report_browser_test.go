@@ -95,7 +95,7 @@ func (v *visit) drawn(tab string) {
 	v.Expect(`(r => r.width > 100 && r.height > 100)(document.getElementById("image").getBoundingClientRect())`, "true")
 	if tab == "lineage" || tab == "lost lineage" {
 		v.Expect(`((p, f) => p.left < f.right && p.right > f.left && p.top < f.bottom && p.bottom > f.top)(
-			document.querySelector("#image .root").getBoundingClientRect(), document.getElementById("frame").getBoundingClientRect())`, "true")
+			document.querySelector("#image .root, #image .panel").getBoundingClientRect(), document.getElementById("frame").getBoundingClientRect())`, "true")
 	}
 }
 

@@ -74,7 +74,7 @@ func TestFoldedLineageIsRootedAndAcyclic(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, o := range []lineage.Options{{Fold: 40}, {Fold: 40, Lanes: true}, {Fold: 40, Width: 240}} {
+		for _, o := range []lineage.Options{{Fold: 40, Rules: true}, {Fold: 40, Lanes: true}, {Fold: 40, Rules: true, Width: 240}} {
 			s, err := q.DrawLineage(t.Context(), nil, molly.Picture{Lineage: o}, goal)
 			if err != nil {
 				t.Fatal(err)

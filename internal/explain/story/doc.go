@@ -35,8 +35,9 @@
 // # Panels
 //
 // [Story.Split] gives a goal one [Panel] for each run that its lineage draws (panel.go): the story's own, those of the
-// routes, and the recoveries that concrete runs find (recovery.go, recovery_faults.go). A panel has its faults where
-// they strike (panel_faults.go), and omits its repetitions and the prefix that it shares with the first (panel_fold.go).
+// routes, the recoveries that concrete runs find (recovery.go, recovery_faults.go), and a counterexample
+// (panel_counterexample.go). A panel has its derivation (panel_steps.go) and its faults where they strike
+// (panel_faults.go). It omits its repetitions and the prefix that it shares with the first (panel_fold.go).
 //
 // # Invariants
 //

@@ -1,13 +1,10 @@
 package story
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
-	"molly/dedalus/datalog"
 	"molly/eval"
-	"molly/failure"
 	"molly/internal/explain/routes"
 	"molly/internal/explain/support"
 	"molly/internal/facts"
@@ -166,147 +163,6 @@ func (p *Panel) Measured(m *Step) *Step {
 	return p.measured.Index.twinOf(m)
 }
 
-// addQuorums copies the redundancy of the route, and adds the other members of each group.
-func (p *Panel) addQuorums() {
-	for i := 0; i < len(p.Steps); i++ { // the members bring further steps
-		twin := p.Measured(p.Steps[i])
-		if twin == nil || twin.Message().Redundancy == nil || p.Steps[i].Message().Redundancy != nil {
-			continue
-		}
-		r := *twin.Message().Redundancy
-		r.Group = slices.Clone(r.Group)
-		for k, member := range r.Group {
-			r.Group[k] = p.builder.include(p.Index.twinOf(member))
-			if member.Message().Redundancy == twin.Message().Redundancy {
-				EditDetail[MessageDetail](r.Group[k]).Redundancy = &r
-			}
-		}
-	}
-}
-
-// addTurningPoints adds the steps by which the goal is open before it is reached: the beginning and the end
-// of a tuple that must be absent, such as a wait or a suspicion, and the loss of one that returns.
-func (p *Panel) addTurningPoints() {
-	b := p.builder
-	wait, isWait := b.EndedWait(p.Outcome.Tuples[0])
-	for i := range p.Conflict {
-		c := &p.Conflict[i]
-		if b.Program.BuiltIn(c.Relation) || (!b.Stored[c.Relation] && !b.IsView(c.Relation)) {
-			continue
-		}
-		if isWait && c.Holds && c.Relation == wait.Relation { // its beginning, which is no part of the goal
-			continue
-		}
-		last, held := b.LastHeld(facts.At(c.Fact, p.reached))
-		if !held || b.Run.Time(last)+1 > p.reached {
-			continue
-		}
-		ends := !c.Holds && b.Run.Time(last)+1 == p.reached
-		returns := c.Holds && p.regains && b.Run.Time(last)+1 < p.reached
-		if !ends && !returns {
-			continue
-		}
-		if end := b.loss(last); end != nil {
-			p.pin(end).Conflict = ends
-			b.link(&c.Causes, Cause{Step: end})
-		}
-		if begin := b.gain(b.beginning(last)); ends || !begin.Initial() {
-			p.pin(begin).Conflict = false
-		}
-	}
-}
-
-// pin adds a step that the panel shows even if a lineage would hide it.
-func (p *Panel) pin(s *Step) *Step {
-	p.builder.include(s).essential = true
-	p.pinned = append(p.pinned, s)
-	return s
-}
-
-// addIndirect notes the messages that the goal needs besides the first panel's derivation. If that has none,
-// it adds those that reach the nodes of the goal, such as the heartbeats that prevent a suspicion.
-func (p *Panel) addIndirect(whole *Outcome) {
-	b := p.builder
-	isMissing := func(m *Step) bool { return m.Travels() && !b.twinOf(m).selected }
-	if slices.ContainsFunc(p.measured.Steps, isMissing) {
-		whole.Indirect = append(whole.Indirect, b.indirect(p.Steps, lossless)...)
-	}
-	if slices.ContainsFunc(p.Steps, (*Step).Travels) {
-		return
-	}
-	concerns := func(m *Step, c Claim) bool {
-		isOther := func(v datalog.Value) bool { return v.Type() == datalog.Text && b.Nodes[v.Text()] > 0 }
-		return b.NodeOf(c.Fact) == m.To &&
-			(!slices.ContainsFunc(c.Args[1:], isOther) || slices.Contains(c.Args[1:], datalog.String(m.Node)))
-	}
-	for _, m := range b.Messages {
-		isConcerned := func(c Claim) bool { return concerns(m, c) }
-		if m.Travels() && slices.Contains(whole.Indirect, m.Tuple.Relation) && slices.ContainsFunc(p.Conflict, isConcerned) {
-			b.includeAlone(m)
-		}
-	}
-}
-
-// arrange decides which steps of the derivation matter.
-func (p *Panel) arrange() {
-	p.builder.chainMessages()
-	p.builder.arrangeGoal()
-	// A tuple of the goal that every run starts with, such as "the node is up", says nothing beside the others.
-	isReached := func(s *Step) bool { return s.Conflict && !s.Initial() }
-	if slices.ContainsFunc(p.Steps, isReached) {
-		for _, s := range p.Steps {
-			p.look(s).Hidden = p.look(s).Hidden || (s.Conflict && s.Initial())
-		}
-	}
-	for _, s := range p.pinned {
-		p.look(s).Hidden = s.Node == ""
-	}
-}
-
-// addCommonState adds the changes that a later panel shows up to its first fault, if this run has them too. They
-// would otherwise look like a difference between the runs.
-func (p *Panel) addCommonState(later *Panel) {
-	for _, s := range later.selection() {
-		if s.Kind != Gain || s.Time > later.firstFault() || !p.Takes(s) {
-			continue
-		}
-		if own := p.builder.gainAt(p.Index.Find(s.Tuple)[0]); own.sameAs(s) && own.Time <= p.reached {
-			p.builder.includeAlone(own)
-			own.Level, p.look(own).Hidden = min(own.Level, OnChain), false
-		}
-	}
-}
-
-// selection returns all events of the derivation, and the changes that a lineage always has or that those read.
-func (p *Panel) selection() []*Step {
-	return slices.DeleteFunc(p.Shown(unreached), func(s *Step) bool {
-		switch {
-		case s.Kind == Message, s.Kind == Timeout, s.Kind == Input, s.Kind == Fault, s.followsTimeout():
-			return false
-		case s.IsChange():
-			return s.Level > OnChain+1
-		}
-		return s.Level > OnChain
-	})
-}
-
-// stateAbsences ends a panel with the absent tuples of the goal, if no step reaches it.
-func (p *Panel) stateAbsences() {
-	if p.Refutes || slices.ContainsFunc(p.Steps, func(s *Step) bool { return s.Conflict && !s.Initial() }) {
-		return
-	}
-	time := p.reached
-	for _, s := range p.Visible {
-		time = max(time, min(s.Time+1, p.Run.EOT()))
-	}
-	for _, c := range p.Conflict {
-		c.Time = time
-		if !c.Holds && p.isOfNode(c) && !p.Index.Has(c.Fact) {
-			p.Stated = append(p.Stated, c)
-		}
-	}
-}
-
 func (p *Panel) isOfNode(c Claim) bool {
 	return !p.Index.Program.BuiltIn(c.Relation) && p.Index.NodeOf(c.Fact) != ""
 }
@@ -322,56 +178,4 @@ func (p *Panel) Goal() []Claim {
 		return all
 	}
 	return reached
-}
-
-// isRefuted reports whether the counterexample of the verdict misses this goal, and not another property.
-func (s *Story) isRefuted() bool {
-	v := s.Outcome.Verdict
-	if v == nil || v.Counterexample == nil {
-		return false
-	}
-	wait, ends := s.Index.EndedWait(s.Outcome.Tuples[0])
-	return v.Lacks(s.Outcome.Tuples) || (ends && facts.At(wait, 0).Equal(facts.At(v.Violated, 0)))
-}
-
-// refutingPanel shows how far the counterexample follows the first panel, and what it lacks at its end.
-func refutingPanel(ctx context.Context, v *Verdict, first *Panel) *Panel {
-	run := v.Counterexample
-	b := newBuilder(ctx, run, run.Deliveries)
-	b.ofGoal = true
-	p := &Panel{Story: b.story, Refutes: true}
-	p.Outcome, p.Violated = &Outcome{}, Claim{Fact: v.Violated, Holds: true}
-	p.addTwins(first, func(*Step) bool { return true })
-	p.addFaults(first)
-	p.arrange()
-	for _, c := range first.Goal() {
-		end := Claim{Fact: facts.At(c.Fact, run.EOT()), Holds: !c.Holds}
-		if p.isOfNode(end) && b.Has(end.Fact) == end.Holds {
-			p.Stated = append(p.Stated, end)
-		}
-	}
-	return p
-}
-
-// OwnFaults returns the faults of the panel's run, without its inputs.
-func (p *Panel) OwnFaults() []failure.Fault {
-	return slices.DeleteFunc(slices.Clone(p.Run.Scenario), func(f failure.Fault) bool { return !f.Kind.IsFault() })
-}
-
-// firstFault returns the round of the earliest fault, or 0.
-func (p *Panel) firstFault() (round int) {
-	for _, f := range p.OwnFaults() {
-		round = min(f.Time, cmp.Or(round, f.Time))
-	}
-	return round
-}
-
-// isSimple reports whether the faults hit so few nodes and links that a reader can keep them in mind.
-func (p *Panel) isSimple() bool {
-	const mostTargets = 2
-	targets := map[[2]string]bool{}
-	for _, f := range p.OwnFaults() {
-		targets[[2]string{f.Node, f.To}] = true
-	}
-	return len(targets) <= mostTargets
 }

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/failure"
@@ -53,4 +54,27 @@ func (p *Panel) addFault(f failure.Fault, known []*Step) {
 	if b.stepFor(f) == nil {
 		b.include(b.defaultStep(f)).essential = true
 	}
+}
+
+// OwnFaults returns the faults of the panel's run, without its inputs.
+func (p *Panel) OwnFaults() []failure.Fault {
+	return slices.DeleteFunc(slices.Clone(p.Run.Scenario), func(f failure.Fault) bool { return !f.Kind.IsFault() })
+}
+
+// firstFault returns the round of the earliest fault, or 0.
+func (p *Panel) firstFault() (round int) {
+	for _, f := range p.OwnFaults() {
+		round = min(f.Time, cmp.Or(round, f.Time))
+	}
+	return round
+}
+
+// isSimple reports whether the faults hit so few nodes and links that a reader can keep them in mind.
+func (p *Panel) isSimple() bool {
+	const mostTargets = 2
+	targets := map[[2]string]bool{}
+	for _, f := range p.OwnFaults() {
+		targets[[2]string{f.Node, f.To}] = true
+	}
+	return len(targets) <= mostTargets
 }

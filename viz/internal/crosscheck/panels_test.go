@@ -7,6 +7,7 @@ import (
 
 	"molly"
 	"molly/internal/dev/causes"
+	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )
@@ -49,6 +50,16 @@ func TestCommonStateIsInBothPanels(t *testing.T) {
 	checkOutcome(t, outcome)
 	if text := visibleText(figure.Figure{Scene: outcome.Lineage}); strings.Count(text, "owes") != 2 {
 		t.Errorf("want owes in both panels:\n%s", text)
+	}
+}
+
+// The first route does not need the alert of the standby. If its panel has that, it needs the report too.
+func TestCommonStateHasItsMessage(t *testing.T) {
+	first := drawnOutcome(t, "pager", `paged("ph", "db")`, 8).Story.Panels()[0]
+	isAlert := func(s *story.Step) bool { return s.IsChange() && s.Node == "m2" }
+	isReport := func(s *story.Step) bool { return s.To == "m2" }
+	if !slices.ContainsFunc(first.Visible, isAlert) || !slices.ContainsFunc(first.Visible, isReport) {
+		t.Error("the first panel lacks the alert of m2, or its report")
 	}
 }
 
