@@ -10,7 +10,7 @@ import (
 
 // A command does not repeat an evaluation. Showing every round takes a second evaluator, because the
 // search's evaluator skips, before EOT, the relations that only the invariant reads. Each summary adds a
-// run without the fault, and four evaluators and seven runs that test its wait.
+// run without the fault, and four evaluators and seven runs that test its wait. The lineage of a report adds the runs of its panels.
 //
 // The counts belong to the process, so this test must not run in parallel with others.
 func TestEvaluations(t *testing.T) {
@@ -20,9 +20,9 @@ func TestEvaluations(t *testing.T) {
 		evaluators, spaces, runs int
 	}{
 		{"verify delivery/simple", 7, 1, 12},                                  // one of each runs the counterexample for longer
-		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 11, 1, 21}, // the page reuses the cause,
+		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 11, 1, 22}, // the page reuses the cause,
 		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 6, 1, 12},
-		{"report delivery/simple -o DIR/c", 11, 1, 23}, // its header states whether the run recovers
+		{"report delivery/simple -o DIR/c", 11, 1, 24}, // its header states whether the run recovers
 		{"run delivery/simple --omit a:b:1", 1, 0, 1},
 		{"explain delivery/simple --omit a:b:1", 5, 1, 9},
 		{"hazard delivery/simple", 1, 1, 3},
