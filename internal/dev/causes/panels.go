@@ -147,7 +147,7 @@ func (c *checker) panel(ctx context.Context, p *story.Panel, items, first []scen
 	}
 }
 
-// isInBatch reports whether a node sends so many like messages in one round that a chart names only some.
+// isInBatch reports whether a node sends a batch of similar messages in one round, which a chart abbreviates.
 func isInBatch(p *story.Panel, m *story.Step) bool {
 	like := slices.DeleteFunc(slices.Clone(p.Steps), func(s *story.Step) bool {
 		return s.Node != m.Node || s.To != m.To || s.Time != m.Time || s.Tuple.Relation != m.Tuple.Relation
