@@ -127,7 +127,11 @@ func (c *checker) panel(ctx context.Context, p *story.Panel, items, first []scen
 		isShared := s.Time < p.From && slices.ContainsFunc(shared, func(key string) bool {
 			return strings.HasPrefix(key, c.Run.Program().SourceName(s.Tuple.Relation)) && strings.Contains(key, " "+s.Node+" "+s.To+" ")
 		})
-		if !slices.Contains(arrows, c.arrowOf(p.Representative(s))) && !isShared && !isInBatch(p, s) {
+		isUnsent := s.DiesWithSender() && slices.ContainsFunc(items, func(it scene.Item) bool {
+			return it.Class == "fault" && attribute(it, "node") == s.Node && number(it, "time") == s.Time &&
+				strings.Contains(it.Title, c.Run.Program().SourceName(s.Tuple.Relation))
+		})
+		if !slices.Contains(arrows, c.arrowOf(p.Representative(s))) && !isShared && !isUnsent && !isInBatch(p, s) {
 			c.report("dropped message", "%s lacks %s", title, c.arrowOf(s))
 		}
 		if series := append([]*story.Step{s}, p.Look(s).Again...); !isArithmetic(series) {

@@ -37,7 +37,8 @@
 // [Story.Split] gives a goal one [Panel] for each run that its lineage draws (panel.go): the story's own, those of the
 // routes, the recoveries that concrete runs find (recovery.go, recovery_faults.go), and a counterexample
 // (panel_counterexample.go). A panel has its derivation (panel_steps.go) and its faults where they strike
-// (panel_faults.go). It omits its repetitions and the prefix that it shares with the first (panel_fold.go).
+// (panel_faults.go), and the steps without which the runs would seem to differ (panel_context.go). It omits
+// its repetitions and the prefix that it shares with the first (panel_fold.go).
 //
 // # Invariants
 //

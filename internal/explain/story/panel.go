@@ -23,6 +23,7 @@ type Panel struct {
 	// Stated are the claims that end the panel if no step shows them, such as an absence that never ends.
 	Stated []Claim
 
+	first    *Panel // of the lineage
 	measured *Story // has the redundancy of the messages, or is nil
 	reached  int    // the round from which the goal holds
 	regains  bool   // the goal also held before that round
@@ -76,9 +77,15 @@ func (s *Story) Split(ctx context.Context) error {
 		panels = append(panels, refutingPanel(ctx, o.Verdict, first))
 	}
 	for _, p := range panels[1:] {
-		first.addCommonState(p)
+		timers := p.expiredTimers()
+		p.addTimerStops(timers)
+		first.addTimerStops(timers)
+		first.addCommonSteps(p)
 	}
+	state := stateOf(panels)
 	for _, p := range panels {
+		p.first = first
+		p.addWrites(state)
 		p.Apply(s.edit)
 		p.Visible = p.selection()
 		p.stateAbsences()
@@ -178,4 +185,16 @@ func (p *Panel) Goal() []Claim {
 		return all
 	}
 	return reached
+}
+
+// HidesGoal reports whether a panel that reaches the goal has no box for it, because it holds from the start.
+func (p *Panel) HidesGoal() bool {
+	return !p.Refutes && p.Stated == nil && !slices.ContainsFunc(p.Visible, func(s *Step) bool { return s.Conflict })
+}
+
+// IsDuration reports whether a timer expires without faults too. It then models the time that some work takes.
+func (p *Panel) IsDuration(timeout *Step) bool {
+	return len(p.first.OwnFaults()) == 0 && slices.ContainsFunc(p.first.Steps, func(s *Step) bool {
+		return s.Kind == Timeout && s.Timeout().Timer == timeout.Timeout().Timer
+	})
 }

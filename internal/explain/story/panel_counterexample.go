@@ -2,7 +2,9 @@ package story
 
 import (
 	"context"
+	"slices"
 
+	"molly/dedalus/datalog"
 	"molly/internal/facts"
 )
 
@@ -13,7 +15,17 @@ func (s *Story) isRefuted() bool {
 		return false
 	}
 	wait, ends := s.Index.EndedWait(s.Outcome.Tuples[0])
-	return v.Lacks(s.Outcome.Tuples) || (ends && facts.At(wait, 0).Equal(facts.At(v.Violated, 0)))
+	if !ends {
+		return v.Lacks(s.Outcome.Tuples)
+	}
+	isViolated := func(q datalog.Property) bool {
+		return q.Transient != nil && q.Transient.Relation == wait.Relation && q.Has(v.Violated.Args)
+	}
+	_, lasts := v.Counterexample.Find(wait.Relation, v.Counterexample.EOT(), wait.Args)
+	program := v.Counterexample.Program()
+	isOfWait := v.Violated.Relation == wait.Relation ||
+		(v.Violated.Relation == program.Post && slices.ContainsFunc(program.Invariants(), isViolated))
+	return lasts && isOfWait
 }
 
 // refutingPanel shows how far the counterexample follows the first panel, and what it lacks at its end.
@@ -21,7 +33,7 @@ func refutingPanel(ctx context.Context, v *Verdict, first *Panel) *Panel {
 	run := v.Counterexample
 	b := newBuilder(ctx, run, run.Deliveries)
 	b.ofGoal = true
-	p := &Panel{Story: b.story, Refutes: true}
+	p := &Panel{Story: b.story, Refutes: true, reached: run.EOT()}
 	p.Outcome, p.Violated = &Outcome{}, Claim{Fact: v.Violated, Holds: true}
 	p.addTwins(first, func(*Step) bool { return true })
 	p.addFaults(first)

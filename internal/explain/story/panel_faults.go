@@ -23,14 +23,7 @@ func (p *Panel) addFaults(first *Panel) {
 			p.addFault(f, known)
 		}
 	}
-	for _, s := range slices.Clone(p.Steps) {
-		if s.Kind != Gain {
-			continue
-		}
-		if end := p.builder.ending(s); end != nil && p.Index.Forgets(end) {
-			p.builder.include(end).essential = true
-		}
-	}
+	p.addErasures()
 }
 
 // addTwins adds some of the messages that the run sends as the first panel does.
@@ -77,4 +70,10 @@ func (p *Panel) isSimple() bool {
 		targets[[2]string{f.Node, f.To}] = true
 	}
 	return len(targets) <= mostTargets
+}
+
+// IsUnsent reports whether the crash of its sender stands for a message. A lost arrow beside that crash would
+// look like a second fault.
+func (p *Panel) IsUnsent(s *Step) bool {
+	return s.DiesWithSender() && !p.IsKept(s) && slices.Contains(p.Visible, p.Index.events[s.Message().Delivery.Taken])
 }

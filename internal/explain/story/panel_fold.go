@@ -100,11 +100,6 @@ func (p *Panel) foldRepetitions() {
 	p.Visible = slices.DeleteFunc(p.Visible, func(s *Step) bool { return p.Look(s).Into != nil })
 }
 
-// Folds reports whether a visible step stands for later ones.
-func (p *Panel) Folds() bool {
-	return slices.ContainsFunc(p.Visible, func(s *Step) bool { return p.Look(s).Again != nil })
-}
-
 // markTriggers marks the events to which a step reacts, and theirs in turn, but only the latest of each series.
 func (p *Panel) markTriggers(s *Step, marked map[*Step]bool, seen map[seriesKey]bool) {
 	isVisible := func(s *Step) bool { return slices.Contains(p.Visible, s) }

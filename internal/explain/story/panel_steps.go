@@ -104,20 +104,6 @@ func (p *Panel) arrange() {
 	}
 }
 
-// addCommonState adds the changes that a later panel shows up to its first fault, if this run has them too. They
-// would otherwise look like a difference between the runs. Each brings the messages that lead to it.
-func (p *Panel) addCommonState(later *Panel) {
-	for _, s := range later.selection() {
-		if s.Kind != Gain || s.Time > later.firstFault() || !p.Takes(s) {
-			continue
-		}
-		if own := p.builder.gainAt(p.Index.Find(s.Tuple)[0]); own.sameAs(s) && own.Time <= p.reached {
-			p.builder.include(own).essential = true
-		}
-	}
-	p.arrange()
-}
-
 // selection returns all events of the derivation, and the changes that a lineage always has or that those read.
 func (p *Panel) selection() []*Step {
 	return slices.DeleteFunc(p.Shown(unreached), func(s *Step) bool {

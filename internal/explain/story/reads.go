@@ -14,6 +14,7 @@ type reads struct {
 	causes  []Cause
 	counts  []datalog.Fact       // the tuples of source relations that count
 	firings *trail.Trail[firing] // the rules of the source program that it passes through, premises first
+	period  int                  // see [Index.Period]
 }
 
 func (r *reads) add(c Cause) {
@@ -48,6 +49,9 @@ func (r *reads) merge(other *reads, as Cause) {
 	}
 	if !as.weak {
 		r.firings = r.firings.Join(other.firings)
+	}
+	if !as.weak && !as.Absence {
+		r.period = max(r.period, other.period)
 	}
 }
 

@@ -10,14 +10,22 @@ import (
 
 // A timer is one step, its timeout. The story does not look into the rules that count its rounds.
 
-// timeout returns what the premise that stands for a timer reads. That is nothing if the rule fires as soon
+// Period returns the rounds after which a timer without `after` repeats a step. It is 0 for the first
+// firing of such a timer, which its body triggers, and for any other step.
+func (x *Index) Period(s *Step) int { return x.readsOf(s).period }
+
+// timeout returns what the premise that stands for a timer reads. That is no step if the rule fires as soon
 // as its body holds, as a periodic one does, or if the timer belongs to an invariant.
 func (x *Index) timeout(f eval.FactID) *reads {
 	r, fact := &reads{}, x.Run.Fact(f)
-	if x.Program.Relations[fact.Relation].Ghost || x.StartsAtOnce(fact.Relation) {
+	if x.Program.Relations[fact.Relation].Ghost {
 		return r
 	}
 	e := x.expiryOf(fact)
+	if x.StartsAtOnce(fact.Relation) {
+		r.period = e.waited
+		return r
+	}
 	if e.waited == 0 {
 		return r
 	}

@@ -48,7 +48,7 @@ func (w Labeler) Changes(steps []*story.Step) string {
 			text = w.Word("", "−") + text
 		} else if w.Index.Forgets(s) {
 			text = w.Word("forgets ", "−") + text
-		} else if s.Kind == story.Loss && s.Conflict && w.Paneled {
+		} else if s.Kind == story.Loss && w.Paneled {
 			text = w.Word("no longer ", "−") + w.Tuple(s.Tuple, s.Node)
 		} else if s.Kind == story.Loss {
 			text = "−" + w.Tuple(s.Tuple, s.Node)
@@ -63,6 +63,9 @@ func (w Labeler) Changes(steps []*story.Step) string {
 		}
 		removes = removes || s.Kind == story.Loss
 		for i, count := range s.Change().Counts {
+			if w.Paneled { // it draws the counted messages
+				break
+			}
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
 		}
 		parts = append(parts, text+w.More(s))
@@ -140,7 +143,16 @@ func (w Labeler) keyed(f datalog.Fact, value func(column int) string) string {
 	if w.isPositional(columns) {
 		w.Key.add(w.joinKeyed(f.Relation, w.captions(f.Relation, columns)))
 	}
-	return w.joinKeyed(f.Relation, w.named(f, columns, value))
+	list := w.named(f, columns, value)
+	values := w.valueColumns(f.Relation)
+	if len(columns) == 2 && len(values) == 1 && !w.isPositional(columns) { // the colon sets the two apart
+		for i, column := range columns {
+			if w.Run.Program().Relations[f.Relation].Types[column] != datalog.Integer {
+				list[i] = w.named(f, []int{column}, value)[0]
+			}
+		}
+	}
+	return w.joinKeyed(f.Relation, list)
 }
 
 // joinKeyed joins the arguments for the columns after the location as "name(key): values".

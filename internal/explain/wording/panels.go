@@ -13,7 +13,7 @@ import (
 
 // In returns the labeler for the steps of a panel.
 func (w Labeler) In(p *story.Panel) Labeler {
-	w.Story, w.batches = p.Story, nil
+	w.Story, w.panel, w.batches = p.Story, p, nil
 	return w
 }
 
@@ -58,7 +58,7 @@ func (w Labeler) SharedPrefix(p *story.Panel) string {
 	if p.From == 0 {
 		return ""
 	}
-	return fmt.Sprintf(w.Word("before round\u00a0%d as in %s", "@<%d: %s"), p.From, w.PanelName(0))
+	return fmt.Sprintf(w.Word("Rounds\u00a01–%d as in %s", "@1–%d: %s"), p.From-1, w.PanelName(0))
 }
 
 // panelCondition writes what sets the run of a panel apart, as a clause.
@@ -116,23 +116,45 @@ func mishap(s *story.Step) string {
 }
 
 func (w Labeler) nodeClause(s *story.Step) string {
+	node := strings.TrimSpace(w.Role(s.Node) + " " + w.Name(s.Node))
 	switch f := s.Faults[0]; {
+	case f.Kind == failure.Crash && w.Run.Spec.Restarts > 0:
+		return node + " crashes for good"
 	case f.Kind == failure.Crash, f.Kind == failure.Pause:
-		return w.Name(s.Node) + " " + w.fault(s)
+		return node + " " + w.fault(s)
 	case f.Kind == failure.Outage:
-		return w.Name(s.Node) + " restarts"
+		return node + " goes down and restarts"
 	case f.Kind == failure.Clock, f.Kind == failure.Offset:
-		return "the clock of " + w.Name(s.Node) + " is off"
+		return "the clock of " + node + " is off"
 	case f.Kind == failure.LostWrite:
-		return w.Name(s.Node) + " loses a write"
+		return node + " loses a write"
 	case f.Kind == failure.Declared:
-		return w.Name(s.Node) + " has the " + w.fault(s)
+		return node + " has the " + w.fault(s)
 	}
 	return ""
 }
 
-// messageClause describes some messages of one relation that have the same mishap. It names an end of their
-// link only if the panel has such messages with another.
+// crash writes the crash of a node in a panel, with the messages that it keeps from leaving. A long label covers
+// several lifelines, so it names the node.
+func (w Labeler) crash(crash *story.Step) string {
+	var relations []datalog.RelID
+	for _, m := range w.panel.Visible {
+		if w.panel.IsUnsent(m) && m.Message().Delivery.Taken == crash.Faults[0] {
+			relations = append(relations, m.Tuple.Relation)
+		}
+	}
+	names := w.relations(relations)
+	switch {
+	case names == nil:
+		return w.fault(crash)
+	case w.Neutral:
+		return w.fault(crash) + ", ¬" + strings.Join(names, ", ¬")
+	}
+	return w.Name(crash.Node) + " crashes before sending " + numeral.And(names)
+}
+
+// messageClause describes some messages of one relation that have the same mishap. It names their values, or an
+// end of their link, only if the panel has such messages with others.
 func (w Labeler) messageClause(hit []*story.Step) string {
 	m := hit[0]
 	name, rounds := w.Relation(m.Tuple.Relation), map[int]bool{}
@@ -142,15 +164,17 @@ func (w Labeler) messageClause(hit []*story.Step) string {
 		}
 		rounds[other.Time] = true
 	}
-	hasOther := func(end func(*story.Step) string) bool {
-		return slices.ContainsFunc(w.Steps, func(other *story.Step) bool {
-			return other.Kind == story.Message && other.Tuple.Relation == m.Tuple.Relation && end(other) != end(m)
-		})
+	others := slices.DeleteFunc(slices.Clone(w.Steps), func(other *story.Step) bool {
+		return other.Kind != story.Message || other.Tuple.Relation != m.Tuple.Relation
+	})
+	differs := func(other *story.Step) bool { return !w.SamePayload(other.Tuple, m.Tuple) }
+	if slices.ContainsFunc(others, differs) && !slices.ContainsFunc(hit, differs) {
+		name, others = w.Payload(m.Tuple), slices.DeleteFunc(others, differs)
 	}
-	if hasOther(func(s *story.Step) string { return s.Node }) {
+	if slices.ContainsFunc(others, func(other *story.Step) bool { return other.Node != m.Node }) {
 		name += " from " + w.Name(m.Node)
 	}
-	if hasOther(func(s *story.Step) string { return s.To }) {
+	if slices.ContainsFunc(others, func(other *story.Step) bool { return other.To != m.To }) {
 		name += " to " + w.Name(m.To)
 	}
 	clause := name + " is " + mishap(m)
@@ -163,55 +187,81 @@ func (w Labeler) messageClause(hit []*story.Step) string {
 	return fmt.Sprintf("%s %d times", clause, len(rounds))
 }
 
-// PanelGoal writes the goal of some panels in the tuples of the protocol. It has no round, because each panel
-// shows its own. A tuple that the author names keeps the deadline to which its cut refers.
+// PanelGoal writes the goal of some panels. It has no round, because each panel shows its own. A tuple that the
+// author names keeps the deadline to which its cut refers.
 func (w Labeler) PanelGoal(drawn []*story.Panel) string {
 	goal := w.Outcome.Tuples[0]
-	if wait, ends := w.waitOfGoal(); ends {
-		return w.attacking(w.Word("Goal: no longer "+wait, "¬"+wait))
+	if wait, ends := w.Index.EndedWait(goal); ends {
+		tuple, nodes := w.claim(story.Claim{Fact: wait, Holds: true})
+		place := ""
+		if nodes != nil {
+			place = w.at(nodes[0])
+		}
+		return w.attacking(w.Word("Goal"+place+": no longer "+tuple, "¬"+tuple+place))
 	}
 	if len(w.Outcome.Tuples) > 1 || goal.Relation != w.Run.Program().Post {
 		return w.Violation()
 	}
-	var texts []string
+	names := strings.Join(w.propertyNames(), ",")
+	if names != "" && !w.Neutral && !slices.ContainsFunc(drawn, (*story.Panel).HidesGoal) { // the boxes have the tuples
+		return w.attacking("Goal:" + names)
+	}
+	var texts, unlocated, nodes []string
+	isLocated := true
 	for _, p := range drawn {
-		text := strings.Join(w.In(p).claims(p.Goal()), ", ")
-		if text != "" && !slices.Contains(texts, text) {
-			texts = append(texts, text)
+		own := w.In(p)
+		var tuples []string
+		for _, c := range p.Goal() {
+			tuple, at := own.claim(c)
+			tuples, nodes = append(tuples, tuple), append(nodes, at...)
+			isLocated = isLocated && at != nil
+		}
+		if text := strings.Join(own.claims(p.Goal()), ", "); text != "" && !slices.Contains(texts, text) {
+			texts, unlocated = append(texts, text), append(unlocated, strings.Join(tuples, ", "))
 		}
 	}
-	name := "Goal" + strings.Join(w.propertyNames(), ",")
+	or := w.Word(", or ", " ∨ ")
+	if nodes = slices.Compact(nodes); len(nodes) == 1 && isLocated && !w.Neutral {
+		return w.attacking("Goal" + names + w.at(nodes[0]) + ": " + strings.Join(unlocated, or))
+	}
 	if texts == nil {
 		texts = w.claims([]story.Claim{{Fact: goal, Holds: true}})
 	}
-	if len(texts) > 1 && w.propertyNames() != nil && !w.Neutral { // the boxes have the values
-		return w.attacking(name)
-	}
-	return w.attacking(w.Word(name+": ", "") + strings.Join(texts, w.Word(", or ", " ∨ ")))
+	return w.attacking(w.Word("Goal"+names+": ", "") + strings.Join(texts, or))
 }
 
-// Stated writes a claim at its node. One that holds has lasted too long.
+// Stated writes a claim at its node. One that ends a counterexample has lasted too long.
 func (w Labeler) Stated(c story.Claim) string {
-	if c.Holds {
-		return w.Word("still ", "") + w.Tuple(c.Fact, w.Index.NodeOf(c.Fact))
+	text := w.Tuple(c.Fact, w.Index.NodeOf(c.Fact))
+	if !c.Holds {
+		text = w.Word("not\u00a0", "¬") + text
 	}
-	return w.Word("no\u00a0", "¬") + w.Tuple(c.Fact, w.Index.NodeOf(c.Fact))
+	if w.panel.Refutes {
+		text = w.Word("still ", "") + text
+	}
+	return text
 }
 
-// panelTimeout writes a Timeout in a panel, whose next step shows its effect. It names only what that step
-// may not: a view with values, or one of several timers.
+// panelTimeout writes a Timeout in a panel, whose next step shows its effect. It names the view that it derives only
+// if its node has different timeouts, or if it ends some work.
 func (w Labeler) panelTimeout(s *story.Step) string {
 	timeout := s.Timeout()
-	isOtherTimer := func(other *story.Step) bool {
-		return other.Kind == story.Timeout && other.Node == s.Node && other.Timeout().Timer != timeout.Timer
+	isOther := func(other *story.Step) bool {
+		sameViews := slices.EqualFunc(other.Timeout().Derives, timeout.Derives, func(a, b datalog.Fact) bool {
+			return timeless(a) == timeless(b)
+		})
+		return other.Kind == story.Timeout && other.Node == s.Node && (other.Timeout().Timer != timeout.Timer || !sameViews)
 	}
 	isOwnStep := func(other *story.Step) bool {
 		return other.Kind == story.Gain && !w.Look(other).Hidden && other.Tuple.Equal(timeout.Derives[0])
 	}
-	if len(timeout.Derives) != 1 || slices.ContainsFunc(w.Steps, isOwnStep) {
-		return "timeout"
-	}
-	if len(timeout.Derives[0].Args) > 1 || slices.ContainsFunc(w.Steps, isOtherTimer) {
+	hasName := len(timeout.Derives) == 1 && !slices.ContainsFunc(w.Steps, isOwnStep)
+	switch {
+	case w.panel.IsDuration(s) && hasName:
+		return w.Tuple(timeout.Derives[0], s.Node)
+	case w.panel.IsDuration(s):
+		return "timer expires"
+	case hasName && slices.ContainsFunc(w.Steps, isOther):
 		return "timeout: " + w.Tuple(timeout.Derives[0], s.Node)
 	}
 	return "timeout"

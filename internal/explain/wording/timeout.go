@@ -34,7 +34,7 @@ func (p Prose) TimesOut(s *story.Step) string {
 
 // timeout writes the label of a Timeout. It has no room for several tuples.
 func (w Labeler) timeout(s *story.Step) string {
-	if w.Paneled && !w.Neutral {
+	if w.panel != nil && !w.Neutral {
 		return w.panelTimeout(s)
 	}
 	timeout := s.Timeout()

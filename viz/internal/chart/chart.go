@@ -177,7 +177,8 @@ func (c *chart) place(parts ...scene.Box) float64 {
 	return y
 }
 
-// round draws the arrivals of late messages, the boxes, the messages and the crashes of a round.
+// round draws the arrivals of late messages, the boxes, the messages and the crashes of a round. A message that
+// an outage loses arrives below the box of that outage.
 func (c *chart) round(time int) {
 	c.top, c.placed, c.ground = c.bottom, nil, scene.White
 	if len(c.bands)%2 == 1 {
@@ -189,10 +190,12 @@ func (c *chart) round(time int) {
 	if time == c.Loop.Start {
 		c.markLoop()
 	}
-	c.land(time)
+	c.enterFlights(time)
+	c.land(time, false)
 	for _, ch := range c.stacked(time, false) {
 		c.chip(ch)
 	}
+	c.land(time, true)
 	for _, w := range c.waves(time) {
 		c.wave(w)
 	}
@@ -299,6 +302,9 @@ func (c *chart) key() (entries []caption.Entry) {
 	if c.bars != nil {
 		bar := c.barShape(scene.Around(Point(0.4*c.Em, 0), barWidth*c.Em, c.Em))
 		entries = append(entries, caption.Entry{Text: "operation", Sample: []scene.Shape{bar}})
+	}
+	if c.shows["change"] {
+		entries = append(entries, caption.Entry{Text: "state change", Sample: []scene.Shape{sample.Filled(c.State)}})
 	}
 	if c.shows["input"] {
 		entries = append(entries, caption.Entry{Text: "» input"})

@@ -173,7 +173,11 @@ func (c *chart) chip(ch Chip) {
 	var shapes []scene.Shape
 	c.hidden += c.crossings(b.X0+0.2*c.Em, b.X1-0.2*c.Em)
 	if wedge > 0 {
-		shapes = c.anchors(b, ch.Nodes, frame)
+		colour := cmp.Or(frame.Colour, c.Soft)
+		if ch.Class == "fault" {
+			colour = ink
+		}
+		shapes = c.anchors(b, ch.Nodes, colour)
 	}
 	if ch.Class == "note" {
 		style := c.Style
@@ -183,6 +187,7 @@ func (c *chart) chip(ch Chip) {
 		shapes = append(shapes, scene.Rectangle(b, 0.18*c.Em).Filled(fill).Drawn(frame))
 	}
 	c.shows["input"] = c.shows["input"] || ch.Signed
+	c.shows["change"] = c.shows["change"] || classOf(ch) == "change"
 	c.boxes = append(c.boxes, scene.Item{
 		Class: classOf(ch), Title: fmt.Sprintf("%s %s@%d", ch.Text, strings.Join(ch.Nodes, ", "), ch.Time),
 		Data:   Attributes("node", ch.Nodes[0], "time", strconv.Itoa(ch.Time), "faults", ch.Faults),
@@ -206,12 +211,12 @@ func (c *chart) hasClearOwner(b scene.Box, lifeline float64) bool {
 }
 
 // anchors returns a wedge on top of a box for the lifeline of each of its nodes.
-func (c *chart) anchors(b scene.Box, nodes []string, frame scene.Pen) (shapes []scene.Shape) {
+func (c *chart) anchors(b scene.Box, nodes []string, colour scene.Colour) (shapes []scene.Shape) {
 	size := anchorSize * c.Em
 	for _, node := range nodes {
 		x := c.x(node)
 		tip := scene.Polygon(Point(x-size, b.Y0+0.1), Point(x, b.Y0-size), Point(x+size, b.Y0+0.1))
-		shapes = append(shapes, tip.Filled(cmp.Or(frame.Colour, c.Soft)))
+		shapes = append(shapes, tip.Filled(colour))
 	}
 	return shapes
 }

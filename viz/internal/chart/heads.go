@@ -21,6 +21,7 @@ func (c *chart) heads() (items []scene.Item) {
 	for _, node := range c.Nodes {
 		items = append(items, c.name(node, baseline, stacked))
 	}
+	items = append(items, c.axisTitle(items, baseline)...)
 	// The state of a node may be wider than its lane, so it is placed like the boxes of a round.
 	c.top, c.bottom, c.placed = baseline+0.1*c.Em, baseline+0.25*c.Em, nil
 	for row := 0; slices.ContainsFunc(c.Nodes, func(n string) bool { return row < len(c.Heads[n].State) }); row++ {
@@ -28,6 +29,23 @@ func (c *chart) heads() (items []scene.Item) {
 	}
 	c.header = c.bottom + 0.2*c.Em
 	return items
+}
+
+// axisTitle names the column of numbers. If the head of a node needs the room, the legend does.
+func (c *chart) axisTitle(heads []scene.Item, baseline float64) []scene.Item {
+	title := scene.Text{String: c.Axis, At: Point(0.3*c.Em, baseline), Size: c.Em, Colour: c.Soft}
+	collides := func(s scene.Shape) bool {
+		text := s.(scene.Text)
+		return text.At.Y == baseline && text.Box(c.Face).X0 < title.Box(c.Face).X1+0.5*c.Em
+	}
+	if c.Axis == "" || len(heads) == 0 {
+		return nil
+	}
+	if slices.ContainsFunc(heads[0].Shapes, collides) {
+		c.Key = append([]string{"left column: " + c.Axis}, c.Key...)
+		return nil
+	}
+	return []scene.Item{{Class: "axis", Shapes: []scene.Shape{title}}}
 }
 
 func (c *chart) name(node string, baseline float64, stacked bool) scene.Item {

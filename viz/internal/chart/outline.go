@@ -178,7 +178,7 @@ func (c *outline) box(r Row, nodes, anchored []string, text Block, b scene.Box) 
 		style.Size = c.Em
 		shape = caption.NoteFrame(style, b)
 	}
-	shapes := append([]scene.Shape{shape}, c.anchors(b, anchored, frame)...)
+	shapes := append([]scene.Shape{shape}, c.anchors(b, anchored, cmp.Or(frame.Colour, c.Soft))...)
 	c.shows["faded"] = c.shows["faded"] || (r.Faded && !r.Marked)
 	c.boxes = append(c.boxes, scene.Item{
 		Class: classOf(r.Chip), Title: fmt.Sprintf("%s %s@%d", r.Text, strings.Join(nodes, ", "), r.Time),

@@ -33,6 +33,7 @@ func (o Options) FontSize() float64 {
 type Script struct {
 	Nodes    []string
 	Heads    map[string]Head // by node
+	Axis     string          // the title of the numbers on the left, if any
 	Last     int             // the last round
 	Violated int             // the round of the violation, or 0
 	Loop     Loop

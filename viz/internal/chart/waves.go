@@ -314,8 +314,8 @@ func (c *chart) label(text Block, x, y float64, marked bool, data []scene.Attrib
 	c.boxes = append(c.boxes, scene.Item{Class: class, Data: data, Tuples: tuples, Shapes: shapes})
 }
 
-// land draws the late messages that arrive in a round. Each repeats its label beside its arrival.
-func (c *chart) land(time int) {
+// enterFlights updates the messages that are under way at the start of a round.
+func (c *chart) enterFlights(time int) {
 	for _, f := range c.flights {
 		if f.landed && f.Bends {
 			c.lastLanding = max(c.lastLanding, f.Arrives)
@@ -330,8 +330,12 @@ func (c *chart) land(time int) {
 		}
 	}
 	slices.SortStableFunc(c.flights, func(a, b *flight) int { return a.Sent - b.Sent })
+}
+
+// land draws the late messages of a round that are lost, or those that are not. Each has a label beside its arrival.
+func (c *chart) land(time int, lost bool) {
 	for _, f := range c.flights {
-		if f.Arrives != time || f.landed || f.crosses {
+		if f.Arrives != time || f.landed || f.crosses || f.Lost != lost {
 			continue
 		}
 		f.landed = true

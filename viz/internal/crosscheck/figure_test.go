@@ -141,7 +141,7 @@ func TestSmallCases(t *testing.T) {
 		"7-keep-twice":         "a@1 go; a@1 update(a) → b; b@2 owner: a; Violation of “mine”: no owner(b) at b",
 		"8-fold-nodes":         "a@21 heartbeat_request(6) → b; b@22 highest_seen(6)",
 		"override":             "b@3 drop; b@3 keeps holds: insert overrides delete",
-		"fifo_wait":            "a@1 beat → b late @5; a@3 beat → b late @5",
+		"fifo_wait":            "a@1 beat → b late @5; a@3 beat, sent every 2 rounds → b late @5",
 		"clock_as_state":       "a@2 go; a@2 until(3); Violation “set” in round 3: until(3) at a",
 		"count_cause":          "api@2 kill(2); api@2 −pod(2); Violation of “two pods”: needs pod count = 2, has 1",
 		"crash_guard":          "crashes",

@@ -31,11 +31,18 @@ func TestPanelsShowARecovery(t *testing.T) {
 		texts      string
 	}{
 		// Each run has its own old value.
-		{"fallback", `post("r")`, 14, 3, "(a) Without faults|cached→shown|(b) If lookup is lost|direct→shown|Goal: mode(shown) at r"},
+		{"fallback", `post("r")`, 14, 3, "(a) Without faults|cached→shown|(b) If lookup is lost|direct→shown|Goal at r: mode(shown)"},
 		// The same messages give the goal another value.
-		{"pick", `post("a live head", "a")`, 8, 0, "follows: c|(b) If c crashes|follows: c→b"},
-		{"pulse", `post("current", "d")`, 20, 3, "(b) If reading is lost|reading(number 1)|!number 2"},
-		{"detector", `post("accuracy", "m", "w")`, 14, 7, "beat ×7|no suspects(w)|(b) If beat is lost twice|no longer suspects(w)"},
+		{"pick", `post("a live head", "a")`, 8, 0, "follows: c|(b) If node c crashes|follows: c→b"},
+		{"pulse", `post("current", "d")`, 20, 3, "(b) If reading(number 0) is lost|reading(number 1), sent every 2 rounds|!number 2"},
+		{"detector", `post("accuracy", "m", "w")`, 14, 7,
+			"beat, every 2 rounds until round 13|not suspects(w)|(b) If beat is lost twice|lost in rounds 1 and 3|no longer suspects(w)"},
+		// The crash stands for the message that it loses. Only the scheduler's timer is a timeout.
+		{"builders", `post("the build passes", "s")`, 24, 10,
+			"heartbeat, in rounds 4, 7 and 10|compiled|b1 crashes before sending artifact|timeout|owner: b1→b2|!lost"},
+		// The first panel has the answer that prevents the timeout of the second.
+		{"exchanger", `post("the mail is delivered", "box")`, 14, 4, "ok|no longer spooled|(b) If exchanger mx1 crashes"},
+		{"edge", `post("the page is rendered", "br")`, 16, 6, "Rounds 1–2 as in (a)|goes down|forgets pending(br)|restarts"},
 	} {
 		outcome := postOutcome(t, c.spec, c.goal, c.eot, c.eff)
 		checkOutcome(t, outcome)
@@ -70,7 +77,7 @@ func TestUndeterminedRoutesHaveARecoveryOfEachKind(t *testing.T) {
 	if err := told.Split(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	checkText(t, visibleText(figure.Lineage(told, column)), "is lost|is delayed|If bank restarts|Other routes were not determined")
+	checkText(t, visibleText(figure.Lineage(told, column)), "is lost|is delayed|If bank goes down and restarts|Other routes were not determined")
 }
 
 func TestPanelsThatDoNotFitAreNamed(t *testing.T) {

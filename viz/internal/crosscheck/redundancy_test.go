@@ -43,7 +43,7 @@ func TestLineagesShowRedundancy(t *testing.T) {
 		has, lacks         string
 	}{
 		{"backup", `post("x", 1)`, "Wait=1", 8,
-			"(b) If p crashes|any 1 of 2|" +
+			"(b) If primary p crashes|any 1 of 2|" +
 				"No cut: the goal holds whenever", "redundant"},
 		{"backup", `post("x", 1)`, "Wait=0", 8, "Smallest cut while the invariant requires the goal|crash of p @3", "No cut"},
 		{"backup", `acked("c", "x", 1)`, "Wait=1 role backup=b1..b9", 5,

@@ -79,11 +79,7 @@ func (c *canvas) heads(nodes []string, undrawn []*story.Step) map[string]chart.H
 	_, replaced := c.Lines["initially"]
 	heads, states := map[string]chart.Head{}, map[string]int{}
 	for _, node := range nodes {
-		var head chart.Head
-		role := c.words.Name(c.words.Run.Program().Roles[node])
-		if !strings.HasPrefix(strings.ToLower(c.words.Name(node)), strings.ToLower(role)) { // unlike client1
-			head.Role = role
-		}
+		head := chart.Head{Role: c.words.Role(node)}
 		if !replaced && c.Times[0] <= 1 {
 			omitted := slices.Clone(c.omitted)
 			for _, s := range undrawn {
@@ -180,6 +176,7 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	c.project(steps)
 	nodes, undrawn := c.nodesOf(steps), c.undrawn(steps)
 	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps), Heads: c.heads(nodes, undrawn)}
+	out.Axis = c.words.Word("round", "")
 	if c.words.Charted && c.words.Loop != nil {
 		out.Loop = chart.Loop{Start: c.words.Loop.Start, Text: c.words.Looping()}
 	}
@@ -304,9 +301,14 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 		read.Time = m.Read
 	}
 	m.Fact = c.words.Run.Program().FormatFact(read)
-	if m.Duplicate {
+	// A straight arrow would end above the outage that loses it.
+	meetsOutage := d.Lost && d.Taken.Kind == failure.Outage && d.Taken.Node == s.To && d.Taken.Time > s.Time
+	switch {
+	case m.Duplicate:
 		m.Landing = c.words.Word("duplicate ", "+")
-	} else {
+	case meetsOutage && !m.Bends && !m.Resent:
+		m.Bends, m.Delay = true, c.words.Word("lost", "")
+	default:
 		m.Delay = c.words.Word(numeral.Count(d.Time-s.Time-1, "round")+" late", "")
 	}
 	return m

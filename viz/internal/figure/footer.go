@@ -21,7 +21,7 @@ func (c *canvas) lineageFooter(boxes []*vertex, steps []*story.Step) (footer []c
 }
 
 // goalFooter divides the conclusion of a lineage between its footer and its caption. With a caption, the figure
-// keeps the author's lines, and any faults that defeat the goal: a picture that is shown alone must not look
+// keeps the author's lines, and any faults that defeat the goal, unless a panel has them: a picture that is shown alone must not look
 // like a pass.
 func (c *canvas) goalFooter(redundancy []chart.Paragraph, start chart.Paragraph) (footer []chart.Paragraph, apart scene.Caption) {
 	cut := c.cut()
@@ -31,8 +31,9 @@ func (c *canvas) goalFooter(redundancy []chart.Paragraph, start chart.Paragraph)
 	}
 	_, ownCut := c.Lines["cut"]
 	_, ownStart := c.Lines["initially"]
+	hidesFailure := c.words.Outcome.CanFail() && !slices.ContainsFunc(c.panels, func(p *story.Panel) bool { return p.Refutes })
 	for _, p := range lines {
-		if (p == cut && (ownCut || c.words.Outcome.CanFail())) || (p == start && ownStart) {
+		if (p == cut && (ownCut || hidesFailure)) || (p == start && ownStart) {
 			footer = append(footer, p)
 		} else if p.Text != "" {
 			apart = append(apart, scene.Sentence{Class: p.Class, Text: p.Text})

@@ -51,7 +51,7 @@ func drawPanels(s *story.Story, drawn []*story.Panel, o Options) Figure {
 		c.Canvas.Marks = c.Canvas.Marks || p.AuthorMarks()
 	}
 	nodes := c.nodesOf(slices.Concat(steps, statedSteps(drawn)))
-	out := chart.Script{Heads: map[string]chart.Head{}}
+	out := chart.Script{Axis: c.words.Word("round", ""), Heads: map[string]chart.Head{}}
 	for name, head := range c.heads(nodes, nil) {
 		out.Heads[name] = chart.Head{Role: head.Role}
 	}
@@ -68,8 +68,11 @@ func drawPanels(s *story.Story, drawn []*story.Panel, o Options) Figure {
 	footer, apart := c.goalFooter(c.resent(), c.start(nodes))
 	out.Footer = slices.Concat([]chart.Paragraph{goal}, footer)
 	c.addKey(&out)
-	if slices.ContainsFunc(drawn, (*story.Panel).Folds) {
-		out.Key = append(out.Key, "×n: in n rounds, from this one on")
+	hasChoice := func(s *story.Step) bool {
+		return c.redundancyOf(s) != "" && s.Message().Redundancy.Needed < len(s.Message().Redundancy.Group)
+	}
+	if slices.ContainsFunc(steps, hasChoice) {
+		out.Key = append(out.Key, "[any k of n]: k of these messages suffice")
 	}
 	picture := chart.Draw(out, c.Canvas.Options)
 	picture.Caption = apart
@@ -95,7 +98,7 @@ func (c *canvas) panel(index int, p *story.Panel) chart.Panel {
 		own.Notes = nil
 	}
 	var content chart.Script
-	own.addSteps(&content, p.Visible, nil)
+	own.addSteps(&content, slices.DeleteFunc(slices.Clone(p.Visible), p.IsUnsent), nil)
 	for _, claim := range p.Stated {
 		chip := chart.Chip{
 			Nodes: []string{c.words.Name(p.Index.NodeOf(claim.Fact))}, Time: claim.Time,
