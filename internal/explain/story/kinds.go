@@ -38,6 +38,8 @@ type TimeoutDetail struct {
 	Timer datalog.RelID
 	// Derives has the views that the rule derives at once. A stored tuple or a message has its own step.
 	Derives []datalog.Fact
+	// Awaited are the messages whose absence the rule tests, such as heartbeats.
+	Awaited []datalog.RelID
 }
 
 // HandleDetail describes a Handle.

@@ -14,7 +14,7 @@ import (
 // too. Each brings the messages that lead to it.
 func (p *Panel) addCommonSteps(later *Panel) {
 	for _, s := range later.selection() {
-		if s.Time > min(later.firstFault(), p.reached) || !p.Takes(s) {
+		if s.Time > min(later.FirstFault(), p.reached) || !p.Takes(s) {
 			continue
 		}
 		if s.Kind == Message && s.Time < p.reached {

@@ -13,7 +13,7 @@ func (p *Panel) addFaults(first *Panel) {
 	faults, known := p.OwnFaults(), slices.Clone(p.Steps)
 	if first != nil && len(faults) > 0 {
 		known = append(known, first.Steps...)
-		begin := p.firstFault()
+		begin := p.FirstFault()
 		p.addTwins(first, func(m *Step) bool {
 			return m.Time <= begin || m.Lost() || p.Index.CrashedBefore(m.To, m.Time+1)
 		})
@@ -54,8 +54,8 @@ func (p *Panel) OwnFaults() []failure.Fault {
 	return slices.DeleteFunc(slices.Clone(p.Run.Scenario), func(f failure.Fault) bool { return !f.Kind.IsFault() })
 }
 
-// firstFault returns the round of the earliest fault, or 0.
-func (p *Panel) firstFault() (round int) {
+// FirstFault returns the round of the earliest fault, or 0.
+func (p *Panel) FirstFault() (round int) {
 	for _, f := range p.OwnFaults() {
 		round = min(f.Time, cmp.Or(round, f.Time))
 	}

@@ -35,14 +35,28 @@ func (x *Index) timeout(f eval.FactID) *reads {
 	})
 	if fresh {
 		s.Tuple = datalog.Fact{Relation: datalog.NoRelation, Time: e.time}
+		armed := x.Find(facts.At(x.Program.Armed(fact), e.start))[0]
 		*EditDetail[TimeoutDetail](s) = TimeoutDetail{
-			Waited: e.waited, Timer: fact.Relation, Derives: x.derivedOn(e, fact.Relation),
+			Waited: e.waited, Timer: fact.Relation, Derives: x.derivedOn(e, fact.Relation), Awaited: x.awaitedBy(armed),
 		}
-		armed := facts.At(x.Program.Armed(fact), e.start)
-		s.basis = func() *reads { return &reads{causes: x.read(x.Find(armed)[0]).causes} }
+		s.basis = func() *reads { return &reads{causes: x.read(armed).causes} }
 	}
 	r.add(Cause{Step: s})
 	return r
+}
+
+// awaitedBy returns the relations of the messages that would restart a running timer.
+func (x *Index) awaitedBy(armed eval.FactID) (relations []datalog.RelID) {
+	d := x.Derive(armed)
+	if d == nil {
+		return nil
+	}
+	for _, absent := range d.Winners[0].Negated() {
+		if r := absent.Relation; x.Sent[r] && !x.Stored[r] && !slices.Contains(relations, r) {
+			relations = append(relations, r)
+		}
+	}
+	return relations
 }
 
 // expiry is one run of a timer, from the round start to the round time.

@@ -41,9 +41,13 @@ func (w Labeler) PanelName(index int) string {
 	return fmt.Sprintf("(%c)", 'a'+index)
 }
 
-// PanelTitle writes the faults of a panel, after its name.
+// PanelTitle writes the faults of a panel, after its name. Only their round may set it apart from another.
 func (w Labeler) PanelTitle(index int, p *story.Panel) string {
 	name, condition := w.PanelName(index), w.panelCondition(p)
+	isLike := func(other *story.Panel) bool { return other != p && w.panelCondition(other) == condition }
+	if p.FirstFault() > 0 && slices.ContainsFunc(w.Outcome.Panels, isLike) {
+		condition += fmt.Sprint(" (round\u00a0", p.FirstFault(), ")")
+	}
 	switch {
 	case p.Refutes:
 		return name + w.Word(" Counterexample: ", " ⊥: ") + condition
@@ -240,31 +244,6 @@ func (w Labeler) Stated(c story.Claim) string {
 		text = w.Word("still ", "") + text
 	}
 	return text
-}
-
-// panelTimeout writes a Timeout in a panel, whose next step shows its effect. It names the view that it derives only
-// if its node has different timeouts, or if it ends some work.
-func (w Labeler) panelTimeout(s *story.Step) string {
-	timeout := s.Timeout()
-	isOther := func(other *story.Step) bool {
-		sameViews := slices.EqualFunc(other.Timeout().Derives, timeout.Derives, func(a, b datalog.Fact) bool {
-			return timeless(a) == timeless(b)
-		})
-		return other.Kind == story.Timeout && other.Node == s.Node && (other.Timeout().Timer != timeout.Timer || !sameViews)
-	}
-	isOwnStep := func(other *story.Step) bool {
-		return other.Kind == story.Gain && !w.Look(other).Hidden && other.Tuple.Equal(timeout.Derives[0])
-	}
-	hasName := len(timeout.Derives) == 1 && !slices.ContainsFunc(w.Steps, isOwnStep)
-	switch {
-	case w.panel.IsDuration(s) && hasName:
-		return w.Tuple(timeout.Derives[0], s.Node)
-	case w.panel.IsDuration(s):
-		return "timer expires"
-	case hasName && slices.ContainsFunc(w.Steps, isOther):
-		return "timeout: " + w.Tuple(timeout.Derives[0], s.Node)
-	}
-	return "timeout"
 }
 
 // PanelRedundancy writes the sentence on the messages of the routes that are resent, or returns "".
