@@ -48,8 +48,10 @@ func (w Labeler) Changes(steps []*story.Step) string {
 			text = w.Word("", "−") + text
 		} else if w.Index.Forgets(s) {
 			text = w.Word("forgets ", "−") + text
-		} else if s.Kind == story.Loss && w.Paneled {
+		} else if s.Kind == story.Loss && s.Conflict && w.Paneled {
 			text = w.Word("no longer ", "−") + w.Tuple(s.Tuple, s.Node)
+		} else if s.Kind == story.Loss && w.Paneled {
+			text = w.Word("removes ", "−") + w.Tuple(s.Tuple, s.Node)
 		} else if s.Kind == story.Loss {
 			text = "−" + w.Tuple(s.Tuple, s.Node)
 			if slices.ContainsFunc(steps,

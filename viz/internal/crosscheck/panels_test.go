@@ -41,7 +41,7 @@ func TestPanelsShowARecovery(t *testing.T) {
 		{"builders", `post("the build passes", "s")`, 24, 10,
 			"heartbeat, in rounds 4, 7 and 10|compiled|b1 crashes before sending artifact|timeout|owner: b1→b2|!lost"},
 		// The first panel has the answer that prevents the timeout of the second.
-		{"exchanger", `post("the mail is delivered", "box")`, 14, 4, "ok|no longer spooled|(b) If exchanger mx1 crashes"},
+		{"exchanger", `post("the mail is delivered", "box")`, 14, 4, "ok|removes spooled|(b) If exchanger mx1 crashes"},
 		{"edge", `post("the page is rendered", "br")`, 16, 6, "Rounds 1–2 as in (a)|goes down|forgets pending(br)|restarts"},
 	} {
 		outcome := postOutcome(t, c.spec, c.goal, c.eot, c.eff)

@@ -72,7 +72,7 @@ func drawPanels(s *story.Story, drawn []*story.Panel, o Options) Figure {
 		return c.redundancyOf(s) != "" && s.Message().Redundancy.Needed < len(s.Message().Redundancy.Group)
 	}
 	if slices.ContainsFunc(steps, hasChoice) {
-		out.Key = append(out.Key, "[any k of n]: k of these messages suffice")
+		out.Key = append(out.Key, "[any k of n]: the goal needs k of them")
 	}
 	picture := chart.Draw(out, c.Canvas.Options)
 	picture.Caption = apart
