@@ -5,6 +5,7 @@ import "fmt"
 // RemovedGuard is a premise or the word stable that the user has removed, or a quorum that is lowered by one.
 type RemovedGuard struct {
 	Text   string // as the source has it, such as "notin fenced(B)" or "stable voted_for"
+	Plain  string // Text without the alternatives that only compare constants, such as "or Flaw == 1"
 	Line   int
 	Quorum bool
 }

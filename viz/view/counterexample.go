@@ -27,7 +27,8 @@ const (
 	StateTable
 	// Outline has only the milestones of a safety violation, of a stuck run, or of goals that hold.
 	Outline
-	// OutlineIfLong is Outline for an attack, a long safety violation or a long stuck run, and otherwise AutomaticStyle.
+	// OutlineIfLong is the chart of the closure of a violation or an attack if that is short, and otherwise Outline.
+	// A stuck run is an Outline if it is long. Any other run has AutomaticStyle.
 	OutlineIfLong
 )
 
@@ -85,13 +86,35 @@ func (s Subject) figureOptions(e *editor, style scene.Style, height float64) fig
 	return o
 }
 
+// selectsSteps reports whether the options ask for more or fewer steps of a chart.
+func (s Subject) selectsSteps(o lamport.Options) bool {
+	return s.Difference || s.AllMessages || o.Strong || o.Times != [2]int{}
+}
+
+// closure draws the default figure of a violation, or returns nil if the run has no closure.
+func closure(told *story.Story, o figure.Options) (*scene.Scene, scene.Kind) {
+	closed := told.Closure()
+	if closed == nil {
+		return nil, scene.StepChart
+	}
+	chart, isShort := figure.Closure(closed, o)
+	if isShort {
+		return chart.Scene, scene.StepChart
+	}
+	if summary := outline.Of(told); summary != nil {
+		if shorter := figure.Outline(summary, o); shorter.H < chart.H {
+			return shorter.Scene, scene.Outline
+		}
+	}
+	return figure.Chart(closed, o).Scene, scene.StepChart
+}
+
 // outline returns the outline that the style and the options select, or nil.
 func (s Subject) outline(told *story.Story, o lamport.Options) *outline.Outline {
-	selectsSteps := s.Difference || s.AllMessages || o.Strong || o.Times != [2]int{}
 	switch {
 	case s.Style == Outline:
 		return outline.Of(told)
-	case selectsSteps:
+	case s.selectsSteps(o):
 		return nil
 	case s.Style == OutlineIfLong && told.IsAttack() && outline.Applies(told):
 		return outline.Of(told)
@@ -123,6 +146,11 @@ func (s Subject) steps(ctx context.Context, o lamport.Options) (*scene.Scene, er
 		return nil, ErrNoOutline
 	}
 	return within.Context(ctx, func() *scene.Scene {
+		if s.Style == OutlineIfLong && !s.selectsSteps(o) {
+			if picture, kind := closure(told, options); picture != nil {
+				return e.finished(picture, kind)
+			}
+		}
 		if summary := s.outline(told, o); summary != nil && s.Style == StateTable {
 			return e.finished(figure.OutlineTable(summary, options).Scene, kind)
 		} else if summary != nil {

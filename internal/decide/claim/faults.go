@@ -14,27 +14,17 @@ import (
 
 // Faults describes a failure model without its bounds.
 func Faults(program *datalog.Program, spec failure.Spec) string {
-	var faults []string
-	if spec.Reliable && spec.FIFO {
-		faults = append(faults, "any delay of messages, in FIFO order")
-	} else if spec.Reliable {
-		faults = append(faults, "any delay and reordering of messages")
+	faults := []string{networkFaults(roles.Abbreviate(program, spec)), crashes(spec)}
+	if spec.Pauses == failure.Unlimited {
+		faults = append(faults, "any number of pauses"+OfNodes(spec.Pausable))
+	} else if spec.Pauses > 0 {
+		faults = append(faults, "at most "+numeral.Count(spec.Pauses, "pause")+OfNodes(spec.Pausable))
 	}
-	if spec.Async && !spec.Reliable {
-		faults = append(faults, "any loss, delay, reordering and duplication of messages")
-	} else if !spec.NoLoss {
-		faults = append(faults, "any loss of messages")
+	if spec.Skew > 0 {
+		faults = append(faults, "clocks up to "+numeral.Count(spec.Skew, "tick")+" ahead")
 	}
-	crashes := "no crashes"
-	if n := spec.Crashes; n > 0 {
-		crashes = "at most " + numeral.Count(n, "crashed node")
-		if spec.RepeatsFailures() {
-			crashes = fmt.Sprintf("at most %d crashes", n)
-		}
-	}
-	faults = append(faults, crashes)
-	if spec.More() != "" {
-		faults = append(faults, roles.Abbreviate(program, spec).More())
+	if spec.MaxFaults > 0 {
+		faults = append(faults, "at most "+numeral.Count(spec.MaxFaults, "fault")+" in total")
 	}
 	for _, r := range program.Relations {
 		if r.SyncedBy != "" && spec.Restarts > 0 {
@@ -44,6 +34,61 @@ func Faults(program *datalog.Program, spec failure.Spec) string {
 		}
 	}
 	return strings.Join(faults, "; ")
+}
+
+// networkFaults describes what a failure model does to messages.
+func networkFaults(spec failure.Spec) string {
+	var faults []string
+	switch {
+	case spec.Reliable && spec.FIFO:
+		faults = append(faults, "any delay of messages")
+	case spec.Reliable:
+		faults = append(faults, "any delay and reordering of messages")
+	}
+	switch {
+	case spec.Async && !spec.Reliable:
+		faults = append(faults, "any loss, delay, reordering and duplication of messages")
+	case !spec.NoLoss:
+		faults = append(faults, "any loss of messages")
+	case !spec.Reliable:
+		faults = append(faults, "no loss of messages")
+	}
+	if spec.Delay > 0 {
+		faults = append(faults, "delays of up to "+numeral.Count(spec.Delay, "round"))
+	}
+	if spec.Twice {
+		faults = append(faults, "duplicates")
+	}
+	if spec.FIFO {
+		faults = append(faults, "in FIFO order")
+	}
+	if spec.Lossy != "" {
+		faults = append(faults, "restricted to the links "+string(spec.Lossy))
+	}
+	return strings.Join(faults, ", ")
+}
+
+// crashes describes the crashes and restarts of a failure model.
+func crashes(spec failure.Spec) string {
+	if spec.Crashes == 0 {
+		return "no crashes"
+	}
+	var text string
+	switch {
+	case spec.Crashable == "" && !spec.RepeatsFailures():
+		text = "at most " + numeral.Count(spec.Crashes, "crashed node")
+	case spec.Crashes == 1:
+		text = "at most 1 crash" + OfNodes(spec.Crashable)
+	default:
+		text = fmt.Sprintf("at most %d crashes%s", spec.Crashes, OfNodes(spec.Crashable))
+	}
+	if spec.CrashUntil > 0 {
+		text += fmt.Sprint(" up to round ", spec.CrashUntil)
+	}
+	if spec.Restarts > 0 {
+		text += ", with at most " + numeral.Count(spec.Restarts, "restart")
+	}
+	return text
 }
 
 // AlsoCovered describes the faults that a proof covers although they were not requested.

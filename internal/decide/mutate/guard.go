@@ -8,9 +8,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
+	"molly/dedalus/syntax"
 	"molly/internal/base/lazy"
 )
 
@@ -41,8 +44,38 @@ func (s *Source) Remove(ctx context.Context, m Mutation) (*dedalus.Program, deda
 	for i, e := range edits { // results cite the lines of the user's file
 		edits[i].Text += strings.Repeat("\n", max(strings.Count(s.Text(e.Span), "\n")-strings.Count(e.Text, "\n"), 0))
 	}
-	guard := datalog.RemovedGuard{Text: m.Guard, Line: s.Position(m.Part).Line, Quorum: m.Kind == OfQuorum}
+	guard := datalog.RemovedGuard{Text: m.Guard, Plain: s.plainGuard(m), Line: s.Position(m.Part).Line, Quorum: m.Kind == OfQuorum}
 	return s.Program.Without(ctx, guard, s.editedFiles(edits))
+}
+
+// plainGuard returns the text of a guard without the branches that only select a variant of the protocol.
+func (s *Source) plainGuard(m Mutation) string {
+	if m.Kind != OfPremise {
+		return m.Guard
+	}
+	first := slices.IndexFunc(m.Rule.Branches, func(b Branch) bool { return m.Part.Start <= b.Start && b.End <= m.Part.End })
+	if first < 0 || !strings.HasPrefix(m.Guard, "(") {
+		return m.Guard
+	}
+	var texts []string
+	for _, branch := range m.Rule.Branches[first].Siblings {
+		if !s.isSwitch(m.Rule, branch) {
+			texts = append(texts, s.OneLine(branch))
+		}
+	}
+	if texts == nil {
+		return m.Guard
+	}
+	return strings.Join(texts, " or ")
+}
+
+// isSwitch reports whether all names in a part of a rule are constants.
+func (s *Source) isSwitch(r *Rule, part Span) bool {
+	return !slices.ContainsFunc(r.Tokens, func(t syntax.Token) bool {
+		first, _ := utf8.DecodeRuneInString(t.Value)
+		isName := part.Start <= t.Pos.Offset && t.Pos.Offset < part.End && (unicode.IsLetter(first) || first == '_')
+		return isName && !slices.ContainsFunc(s.Program.Constants(), func(c dedalus.Constant) bool { return c.Name == t.Value })
+	})
 }
 
 // Selector returns the selector of a guard.

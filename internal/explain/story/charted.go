@@ -23,6 +23,8 @@ func (s *Story) Charted(omitted []string) []*Step {
 			return false
 		case !step.inRun, s.look(step).Omitted, s.look(step).Into != nil, s.hides(step), b.isRoutine(step):
 			return true
+		case step.Refusal().Lasting && !slices.Contains(s.Waits, step):
+			return true
 		case step.isIdle():
 			return !step.selected // a chart has no room for every rule that changes nothing
 		case !step.IsChange() || (step.Change().Discarded && !b.Stored[step.Tuple.Relation]):
@@ -124,7 +126,7 @@ func (s *Story) FirstState(node string, omitted []string) (list []datalog.Fact) 
 		for _, tuple := range s.Holding(r, node, 1) {
 			step := b.gain(b.Find(tuple)[0])
 			later := func(c Cause) bool { return c.Kind != Gain || len(b.readsOf(c.Step).causes) > 0 }
-			if !slices.ContainsFunc(b.readsOf(step).causes, later) && (s.look(step).kept || !s.hides(step)) {
+			if !slices.ContainsFunc(b.readsOf(step).causes, later) && !step.Conflict && (s.look(step).kept || !s.hides(step)) {
 				list = append(list, tuple)
 			}
 		}

@@ -13,7 +13,8 @@
 // run, the handlers outside a closure (slice.go). It also lacks the steps of unrelated keys (keys.go). A [Line] is a moment of the slice without what only
 // repeats an earlier one (fold.go). A stuck run ends with its [Loop] and with what it waits
 // for (wait.go) or retries in vain (retries.go), and keeps the last changes of its state (last_changes.go).
-// The cause prints the lines, and charts draw their steps (charted.go).
+// The cause prints the lines, and charts draw their steps (charted.go), or only those of the
+// [Story.Closure] (closure.go).
 //
 // # The derivation
 //

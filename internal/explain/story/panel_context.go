@@ -95,8 +95,7 @@ func (p *Panel) addWrites(relations []datalog.RelID) {
 	b, shown := p.builder, p.selection()
 	isPrompted := func(write *Step) bool {
 		return slices.ContainsFunc(b.readsOf(write).causes, func(c Cause) bool {
-			isEvent := c.bringsMessageAt(write.Time) || (c.Time == write.Time && (c.Kind == Timeout || c.Kind == Input))
-			return isEvent && slices.Contains(shown, c.Step)
+			return c.isEventAt(write.Time) && slices.Contains(shown, c.Step)
 		})
 	}
 	for _, r := range relations {

@@ -11,7 +11,7 @@ import (
 // IdleColumns returns the columns that a figure of some steps can leave out, by relation. No rule on the
 // way to those steps or to the conflict reads them, and the figure's tuples differ without them.
 //
-// A long message also loses the columns that those rules only test.
+// A long message also loses the columns that those rules only test, and any message the numbers that never vary.
 //
 // Only messages have such columns: an arrow with fewer values is still true, but a removal or an absence
 // would not be. A stuck run has none, because it is about rules that do not fire.
@@ -33,7 +33,8 @@ func (s *Story) IdleColumns(shown []*Step) map[datalog.RelID][]int {
 		}
 		var columns []int
 		for column := 1; column < x.Program.Relations[r].Arity(); column++ {
-			if liveness.Ignores(r, column) && !x.NamesSender(r, column) {
+			isConstant := !slices.Contains(inFull, r) && s.isUnusedConstant(shown, messages, column)
+			if (liveness.Ignores(r, column) || isConstant) && !x.NamesSender(r, column) {
 				columns = append(columns, column)
 			}
 		}
@@ -46,6 +47,29 @@ func (s *Story) IdleColumns(shown []*Step) map[datalog.RelID][]int {
 		}
 	}
 	return idle
+}
+
+// isUnusedConstant reports whether some messages of a violation have the same number in a column, which neither the
+// conflict nor a drawn guard reads. No drawn change, and no step with another value, has a column of that name.
+func (s *Story) isUnusedConstant(shown []*Step, messages []datalog.Fact, column int) bool {
+	r, value := messages[0].Relation, messages[0].Args[column]
+	varies := slices.ContainsFunc(messages, func(m datalog.Fact) bool { return m.Args[column] != value })
+	inConflict := slices.ContainsFunc(s.Conflict, func(c Claim) bool { return slices.Contains(c.Args, value) })
+	if s.Outcome != nil || value.Type() != datalog.Integer || varies || inConflict {
+		return false
+	}
+	name := s.Index.Captions(r)[column]
+	return !slices.ContainsFunc(shown, func(step *Step) bool {
+		isValue := func(v facts.Variable) bool { return v.Value == value }
+		if g := step.Guard; g != nil && (slices.Contains(g.Tuple.Args, value) || slices.ContainsFunc(g.Variables, isValue)) {
+			return true
+		}
+		if step.Tuple.Args == nil {
+			return false
+		}
+		i := slices.Index(s.Index.Captions(step.Tuple.Relation), name)
+		return i >= 0 && (step.IsChange() || step.Tuple.Args[i] != value)
+	})
 }
 
 // longMessage is the least number of values, besides the receiver and the sender, at which a label takes several lines.

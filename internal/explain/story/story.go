@@ -73,9 +73,10 @@ type Story struct {
 	withholders []*Step
 	looks       map[*Step]*Look
 	edit        Edit
-	pinned      []place       // see [Story.Show]
-	longest     int           // see [Story.SliceAbove]
-	endings     map[*Step]int // the level from which [Story.Drawn] adds each change
+	closure     map[*Step]bool // see [Story.Closure]
+	pinned      []place        // see [Story.Show]
+	longest     int            // see [Story.SliceAbove]
+	endings     map[*Step]int  // the level from which [Story.Drawn] adds each change
 }
 
 // builder builds a story from the steps of its run.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/dedalus/datalog"
+	"molly/internal/base/numeral"
 	"molly/internal/explain/story"
 	"molly/internal/facts"
 )
@@ -29,6 +30,8 @@ func (w Labeler) refusal(group []*story.Step) string {
 		text = w.Word("ignores ", "") + text + w.Word("", " → ø")
 	case s.Guard.Keeps:
 		text = w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
+	case w.keptInstead(s) != nil:
+		return w.Word("keeps ", "") + w.Tuple(*w.keptInstead(s), s.Node) + w.More(s) + w.repetition(s)
 	case prose.verb(s) == "send":
 		text = w.Word("no ", "¬") + w.unsent(s)
 	case prose.refusesAnother(s):
@@ -40,6 +43,42 @@ func (w Labeler) refusal(group []*story.Step) string {
 		text += w.More(s)
 	}
 	return text + w.repetition(s) + w.reason(s)
+}
+
+// keptInstead returns the stored tuple that refuses its own replacement, or nil.
+func (w Labeler) keptInstead(s *story.Step) *datalog.Fact {
+	state := w.comparedState(s.Guard)
+	if w.Neutral || len(state) != 1 || !facts.Covers(facts.At(w.Index.KeyPattern(s.Tuple), 0), facts.At(state[0], 0)) {
+		return nil
+	}
+	return &state[0]
+}
+
+// comparedState returns the tuples of a node with which a guard compares other values. They tell a reader more than
+// the variables of the comparison do. It returns nil if the guard tests a count or a constant.
+func (w Labeler) comparedState(g *facts.Guard) (tuples []datalog.Fact) {
+	tests := w.Index.Behind(g)
+	if g.Kind == datalog.Comparison {
+		tests = []*facts.Guard{g}
+	}
+	for _, test := range tests {
+		if len(test.Variables) < 2 || slices.ContainsFunc(test.Variables, func(v facts.Variable) bool { return v.Counts }) {
+			return nil
+		}
+		for _, v := range test.Variables {
+			if v.Source.Args == nil || !w.Index.IsSource(v.Source.Relation) || w.Index.Program.BuiltIn(v.Source.Relation) {
+				return nil // a computed value or a clock, which no box shows
+			}
+			tuple := v.Source
+			if found := w.Index.Find(tuple); len(found) == 1 { // the rule may ignore some columns
+				tuple = w.Run.Fact(found[0])
+			}
+			if !w.Index.IsMomentary(tuple.Relation) && !slices.ContainsFunc(tuples, tuple.Equal) {
+				tuples = append(tuples, tuple)
+			}
+		}
+	}
+	return tuples
 }
 
 // ignored names the message of a refusal, with its sender if the group does not cover an equal one that
@@ -66,18 +105,36 @@ func (w Labeler) reason(s *story.Step) string {
 	return ": " + w.Guard(s.Guard, s.Node)
 }
 
-// refusing writes why a premise fails as a sentence. A flag is often an adjective, which a node cannot have.
+// refusing writes why a premise fails as a clause. A flag is often an adjective, which a node cannot have or lack.
 func (w Labeler) refusing(g *facts.Guard, node string) string {
-	if g.Kind == datalog.Negative && len(g.Tuple.Args) == 1 && len(w.Index.Behind(g)) == 0 {
-		return w.Tuple(g.Tuple, node) + w.Word(" holds at "+w.Name(node), "")
+	isFlag := len(g.Tuple.Args) == 1
+	switch {
+	case g.Kind == datalog.Negative && isFlag && len(w.Index.Behind(g)) == 0:
+		return "“" + w.Tuple(g.Tuple, node) + "” holds"
+	case g.Kind == datalog.Comparison && g.IsThreshold() && g.NeedsMore():
+		return fmt.Sprintf("its %s is only\u00a0%v", w.operand(g.Count), g.Count.Value)
+	case g.IsMissing() && isFlag:
+		return "“" + w.Tuple(g.Tuple, node) + "” does not hold"
+	case g.IsMissing():
+		if other, ok := w.Index.Instead(g.Tuple); ok {
+			return "it has " + w.Tuple(w.Run.Fact(other), node)
+		}
+		return "it lacks " + w.Tuple(g.Tuple, node)
 	}
-	return w.Word(w.Name(node)+" ", "") + w.Guard(g, node)
+	return "it " + w.Guard(g, node)
 }
 
 var operators = [...]string{"=", "≠", "<", "≤", ">", "≥"}
 
 // Guard writes why a premise fails.
 func (w Labeler) Guard(g *facts.Guard, node string) string {
+	if state := w.comparedState(g); state != nil && !w.Neutral {
+		var tuples []string
+		for _, f := range state {
+			tuples = append(tuples, w.Tuple(f, node))
+		}
+		return "has " + numeral.And(tuples)
+	}
 	switch g.Kind {
 	case datalog.Positive:
 		if g.Option != nil && g.Option.Spent > 0 {

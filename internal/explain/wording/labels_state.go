@@ -65,7 +65,7 @@ func (w Labeler) Changes(steps []*story.Step) string {
 		}
 		removes = removes || s.Kind == story.Loss
 		for i, count := range s.Change().Counts {
-			if w.Paneled { // it draws the counted messages
+			if w.Paneled || w.IsClosure() { // it draws the counted messages
 				break
 			}
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
@@ -108,7 +108,7 @@ func (w Labeler) needsOld(s *story.Step) bool {
 	}
 	w.Key = &Key{} // the names must not displace the old values
 	isShort := len([]rune(w.replacement(*s.Change().Old, s.Tuple))) <= longestReplacement
-	return !w.Charted && (w.IsMarked(s) || s.Conflict || isShort)
+	return w.SkipsOld(s) || !w.Charted && (w.IsMarked(s) || s.Conflict || isShort)
 }
 
 // Stored writes a stored tuple of a node. That of a keyed relation reads "name(key): values".
@@ -215,4 +215,9 @@ func (w Labeler) Initially(node string, omitted []string) (texts []string) {
 		}
 	}
 	return texts
+}
+
+// HasMinus reports whether the label of a step in a chart has the sign of a removal.
+func (w Labeler) HasMinus(s *story.Step) bool {
+	return s.Kind == story.Loss && !s.Change().Discarded && !w.Index.Forgets(s)
 }

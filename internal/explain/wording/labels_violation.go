@@ -22,9 +22,9 @@ func (w Labeler) attacking(result string) string {
 	case g == nil, result == "":
 		return result
 	case g.Quorum:
-		return w.Word("Attack with the quorum “"+g.Text+"” lowered by one. ", "("+g.Text+")\u00a0−\u00a01: ") + result
+		return w.Word("Attack with the quorum “"+g.Plain+"” lowered by one. ", "("+g.Plain+")\u00a0−\u00a01: ") + result
 	}
-	return w.Word("Attack without the guard “"+g.Text+"”. ", "−("+g.Text+"): ") + result
+	return w.Word("Attack without the guard “"+g.Plain+"”. ", "−("+g.Plain+"): ") + result
 }
 
 func (w Labeler) violation() string {
@@ -51,7 +51,8 @@ func (w Labeler) violation() string {
 			": " + strings.Join(claims, ", ")
 	}
 	round := ""
-	if w.Violated.Holds && w.Transient == nil { // the other violations are at the end of the run
+	// The other violations are at the end of the run. A closure ends with the write, a round before the violation.
+	if w.Violated.Holds && w.Transient == nil && !w.IsClosure() {
 		round = fmt.Sprint(w.Word(" in round\u00a0", " @"), w.Violated.Time)
 	}
 	named := w.Word("Violation", "×") + w.invariant() + round

@@ -269,7 +269,8 @@ func (w Labeler) PanelRedundancy(drawn []*story.Panel) string {
 		}
 	}
 	text := w.Word("Resent if lost: ", "n×: ") + strings.Join(names, ", ")
-	if fewest > 1 && !w.Neutral {
+	// The attempts depend on the length of the drawn run, which a proof does not have.
+	if v := w.Outcome.Verdict; fewest > 1 && !w.Neutral && (v == nil || !v.Proved) {
 		text += fmt.Sprintf("; any of %s attempts reaches the goal%s", attempts(fewest), w.deadline())
 	}
 	return text

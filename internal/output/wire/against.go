@@ -28,7 +28,8 @@ type Against struct {
 
 // RemovedGuard is the guard that --without has removed.
 type RemovedGuard struct {
-	Text   string `json:"text"`             // its source text
+	Text   string `json:"text"` // its source text
+	Plain  string `json:"-"`
 	Line   int    `json:"line"`             // the line on which it begins
 	Quorum bool   `json:"quorum,omitempty"` // it is a quorum, which was only lowered by one
 }

@@ -177,7 +177,7 @@ func (c *chart) place(parts ...scene.Box) float64 {
 	return y
 }
 
-// round draws the arrivals of late messages, the boxes, the messages and the crashes of a round. A message that
+// round draws the restarts, the arrivals of late messages, the boxes, the messages and the crashes of a round. A message that
 // an outage loses arrives below the box of that outage.
 func (c *chart) round(time int) {
 	c.top, c.placed, c.ground = c.bottom, nil, scene.White
@@ -191,9 +191,17 @@ func (c *chart) round(time int) {
 		c.markLoop()
 	}
 	c.enterFlights(time)
+	chips := c.stacked(time, false)
+	for _, ch := range chips {
+		if ch.Absence == Back {
+			c.chip(ch)
+		}
+	}
 	c.land(time, false)
-	for _, ch := range c.stacked(time, false) {
-		c.chip(ch)
+	for _, ch := range chips {
+		if ch.Absence != Back {
+			c.chip(ch)
+		}
 	}
 	c.land(time, true)
 	for _, w := range c.waves(time) {
@@ -305,6 +313,10 @@ func (c *chart) key() (entries []caption.Entry) {
 	}
 	if c.shows["change"] {
 		entries = append(entries, caption.Entry{Text: "state change", Sample: []scene.Shape{sample.Filled(c.State)}})
+	}
+	if c.shows["framed"] {
+		box := sample.Filled(scene.White).Drawn(c.Pen(c.Ink, 0.7))
+		entries = append(entries, caption.Entry{Text: "input", Sample: []scene.Shape{box}})
 	}
 	if c.shows["input"] {
 		entries = append(entries, caption.Entry{Text: "» input"})

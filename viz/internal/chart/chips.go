@@ -146,6 +146,7 @@ func (c *chart) chip(ch Chip) {
 	bold := ch.Class == "change violating" || ch.Class == "fault"
 	if ch.Framed && !ch.Marked {
 		fill, frame = scene.White, c.Pen(c.Ink, 0.7)
+		c.shows["framed"] = true
 	}
 	number := ""
 	if ch.Class != "note" {
@@ -205,9 +206,10 @@ const widestBox = 0.72
 // anchorSize is the height of the wedge that joins a box to its lifeline, in font sizes.
 const anchorSize = 0.28
 
-// hasClearOwner reports whether a box is narrow and centered on a lifeline.
+// hasClearOwner reports whether a box touches only one lifeline, or is narrow and centered on it.
 func (c *chart) hasClearOwner(b scene.Box, lifeline float64) bool {
-	return b.Width() < 1.5*c.lane && math.Abs(b.Centre().X-lifeline) < c.Em
+	isAlone := b.X0 > lifeline-c.lane+c.Em && b.X1 < lifeline+c.lane-c.Em && b.X0 < lifeline && lifeline < b.X1
+	return isAlone || (b.Width() < 1.5*c.lane && math.Abs(b.Centre().X-lifeline) < c.Em)
 }
 
 // anchors returns a wedge on top of a box for the lifeline of each of its nodes.

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -17,6 +18,20 @@ import (
 // the derivation of a goal.
 func Chart(s *story.Story, o Options) Figure {
 	return withNames(o, func(o Options) Figure { return fittedChart(s, o) })
+}
+
+// Closure draws the chart of a [story.Story.Closure] with all its relations and the names of their columns. It
+// reports whether that is short enough to be read more easily than an outline.
+func Closure(s *story.Story, o Options) (_ Figure, isShort bool) {
+	tallest := o.limit(tallestClosure)
+	o.omitted = []string{}
+	anyHeight := o
+	anyHeight.Height = math.Inf(1)
+	f := withNames(anyHeight, func(named Options) Figure {
+		o.naming = named.naming
+		return fittedChart(s, o)
+	})
+	return f, f.H <= tallest
 }
 
 func fittedChart(s *story.Story, o Options) Figure {
@@ -184,6 +199,9 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 		out.Violated = v.Time
 	}
 	c.footer(&out, steps)
+	if slices.ContainsFunc(steps, c.words.HasMinus) {
+		out.Key = []string{"−x: x is removed"}
+	}
 	out.Footer = append(out.Footer, c.gaps(steps, undrawn))
 	operations, steps := c.operations(nodes, steps)
 	for _, n := range nodes {
@@ -208,7 +226,7 @@ func (c *canvas) addSteps(out *chart.Script, steps []*story.Step, operations []c
 		at := place{s.Node, s.Time}
 		if s.Kind == story.Message {
 			sent[at] = append(sent[at], s)
-			out.Messages = append(out.Messages, c.messageOf(s))
+			out.Messages = append(out.Messages, c.arrowOf(s))
 			continue
 		}
 		if own[at] == nil {
@@ -301,15 +319,29 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 		read.Time = m.Read
 	}
 	m.Fact = c.words.Run.Program().FormatFact(read)
-	// A straight arrow would end above the outage that loses it.
-	meetsOutage := d.Lost && d.Taken.Kind == failure.Outage && d.Taken.Node == s.To && d.Taken.Time > s.Time
-	switch {
-	case m.Duplicate:
+	if m.Bends && !d.Lost && (d.AfterEnd || d.Time > c.words.Run.EOT()) {
+		m.Label += c.words.Word(" (late, still in transit)", " @∞")
+	}
+	if m.Duplicate {
 		m.Landing = c.words.Word("duplicate ", "+")
-	case meetsOutage && !m.Bends && !m.Resent:
-		m.Bends, m.Delay = true, c.words.Word("lost", "")
-	default:
+	} else {
 		m.Delay = c.words.Word(numeral.Count(d.Time-s.Time-1, "round")+" late", "")
+	}
+	return m
+}
+
+// arrowOf is messageOf for a step chart. It bends a punctual message to a node that goes down or restarts in the
+// next round. A straight arrow would end above the outage that loses it, or within the one that ends in time.
+func (c *canvas) arrowOf(s *story.Step) *chart.Message {
+	m := c.messageOf(s)
+	_, isDown := c.words.Run.Scenario.OutageAt(s.To, s.Time)
+	_, arrivesDown := c.words.Run.Scenario.OutageAt(s.To, m.Arrives)
+	switch {
+	case m.Bends || s.Node == s.To || c.words.Look(s).Again != nil:
+	case m.Lost && !isDown && arrivesDown && s.Message().Delivery.Taken.Kind == failure.Outage:
+		m.Bends, m.Delay = true, c.words.Word("lost", "")
+	case !m.Lost && isDown:
+		m.Bends, m.Faulty, m.Delay = true, false, ""
 	}
 	return m
 }
