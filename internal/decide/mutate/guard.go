@@ -1,6 +1,7 @@
 package mutate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -48,25 +49,45 @@ func (s *Source) Remove(ctx context.Context, m Mutation) (*dedalus.Program, deda
 	return s.Program.Without(ctx, guard, s.editedFiles(edits))
 }
 
-// plainGuard returns the text of a guard without the branches that only select a variant of the protocol.
+// plainGuard returns the text of a guard for a figure, without the branches that only select a variant of the protocol.
 func (s *Source) plainGuard(m Mutation) string {
 	if m.Kind != OfPremise {
 		return m.Guard
 	}
 	first := slices.IndexFunc(m.Rule.Branches, func(b Branch) bool { return m.Part.Start <= b.Start && b.End <= m.Part.End })
 	if first < 0 || !strings.HasPrefix(m.Guard, "(") {
-		return m.Guard
+		return s.plainPremise(m.Rule, m.Part)
 	}
 	var texts []string
 	for _, branch := range m.Rule.Branches[first].Siblings {
 		if !s.isSwitch(m.Rule, branch) {
-			texts = append(texts, s.OneLine(branch))
+			texts = append(texts, s.plainPremise(m.Rule, branch))
 		}
 	}
-	if texts == nil {
-		return m.Guard
+	return cmp.Or(strings.Join(texts, " or "), m.Guard)
+}
+
+// plainPremise writes a single atom as figures do: without its location, and without arguments that are all wildcards.
+func (s *Source) plainPremise(r *Rule, premise Span) string {
+	text := s.OneLine(premise)
+	for _, a := range r.Atoms {
+		if a.End != premise.End || a.Columns != nil || strings.TrimPrefix(text, "notin ") != s.OneLine(a.Span) {
+			continue
+		}
+		var args []string
+		for _, arg := range a.Args[1:] {
+			args = append(args, s.Text(arg))
+		}
+		text = a.Name
+		if slices.ContainsFunc(args, func(arg string) bool { return arg != "_" }) {
+			text += "(" + strings.Join(args, ", ") + ")"
+		}
+		if a.Negated {
+			return "not " + text
+		}
+		return text
 	}
-	return strings.Join(texts, " or ")
+	return text
 }
 
 // isSwitch reports whether all names in a part of a rule are constants.

@@ -32,6 +32,8 @@ type Explanation struct {
 	Story          *story.Story
 	Sliced         *story.Story // the same story, sliced however short it is
 	Chart, Lineage *scene.Scene
+	Closure        *story.Story // nil if the run has none
+	ClosureChart   *scene.Scene
 }
 
 // Explain explains the violation of a scenario. It returns nil if there is none. With a small
@@ -57,6 +59,13 @@ func Explain(ctx context.Context, q *molly.Question, sc molly.Scenario, height f
 	subject, style := view.Subject{Run: run, Space: view.NoSpace, RerunWork: rerunWork}, scene.Style{Width: Column}
 	if e.Chart, err = subject.SpaceTime(ctx, lamport.Options{Style: style, Height: height}); err != nil {
 		return nil, err
+	}
+	if e.Closure = e.Story.Closure(); e.Closure != nil {
+		automatic := subject
+		automatic.Style = view.OutlineIfLong
+		if e.ClosureChart, err = automatic.SpaceTime(ctx, lamport.Options{Style: style, Height: math.Inf(1)}); err != nil {
+			return nil, err
+		}
 	}
 	e.Lineage, err = subject.Lineage(ctx, nil, lineage.Options{Style: style, Height: height, Fold: lineage.Readable})
 	return e, err
@@ -90,6 +99,11 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 	c.stores()
 	c.locations()
 	c.figures(ctx)
+	if e.Closure != nil {
+		closed := &checker{Explanation: &Explanation{Run: e.Run, Story: e.Closure, Chart: e.ClosureChart}}
+		closed.closure(ctx)
+		c.problems = append(c.problems, closed.problems...)
+	}
 	sliced := &checker{Explanation: &Explanation{Run: e.Run, Story: e.Sliced}}
 	sliced.slice()
 	sliced.folding()

@@ -178,6 +178,14 @@ func TestLawsCanFail(t *testing.T) {
 		{slicing(story.Fault), "sliced cause"},
 		{slicing(story.Message), "uncounted step"},
 		{explained(func(e *causes.Explanation) { e.Story.Lines = nil }), "dropped step"},
+		{explained(func(e *causes.Explanation) {
+			if e.Closure == nil {
+				return
+			}
+			for _, m := range e.Closure.Slice {
+				m.Steps = slices.DeleteFunc(m.Steps, (*story.Step).Travels)
+			}
+		}), "open closure"},
 		{explained(func(e *causes.Explanation) { e.Chart.Items = nil }), "dropped state"},
 		{explained(func(e *causes.Explanation) {
 			for _, m := range e.Story.Moments {

@@ -24,6 +24,7 @@ func (s *Story) Closure() *Story {
 	}
 	c.closure = c.ancestors()
 	c.addEffects()
+	c.addRemainder()
 	maps.DeleteFunc(c.closure, func(step *Step, _ bool) bool {
 		return step.IsChange() && c.Index.Program.Relations[step.Tuple.Relation].Ghost && !step.Conflict && !c.IsKept(step)
 	})
@@ -61,6 +62,11 @@ func (s *Story) ancestors() map[*Step]bool {
 			work = append(work, step)
 		}
 	}
+	return s.withCauses(work)
+}
+
+// withCauses returns some steps and, transitively, their causes. It omits the waits that the story does not show.
+func (s *Story) withCauses(work []*Step) map[*Step]bool {
 	found := map[*Step]bool{}
 	for ; len(work) > 0; work = work[1:] {
 		step := work[0]
@@ -126,6 +132,23 @@ func (s *Story) isExpected(step *Step, changed map[state]bool) bool {
 	}
 	return step.Kind == Gain && changed[state{node: step.Node, relation: r}] &&
 		slices.ContainsFunc(step.Causes, func(c Cause) bool { return c.isEventAt(step.Time) })
+}
+
+// addRemainder adds the other messages and changes of the slice if they are so few that the note on their omission
+// would take as much room, and only make a reader wonder.
+func (s *Story) addRemainder() {
+	const fewSteps = 2
+	var others []*Step
+	for _, m := range s.Slice {
+		for _, step := range m.Steps {
+			if !s.closure[step] && (step.Kind == Message || step.IsChange()) {
+				others = append(others, step)
+			}
+		}
+	}
+	if len(others) <= fewSteps && s.Omitted == 0 {
+		maps.Copy(s.closure, s.withCauses(others))
+	}
 }
 
 // isEventAt reports whether a cause makes its node, or its receiver, act in a round.

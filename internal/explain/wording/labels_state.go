@@ -1,6 +1,7 @@
 package wording
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -62,6 +63,9 @@ func (w Labeler) Changes(steps []*story.Step) string {
 			text = w.replacement(*s.Change().Old, s.Tuple)
 		} else if removes && w.AddsBareTuple(s) { // otherwise the minus would seem to cover it
 			text = "+" + text
+		}
+		if w.IsClosure() && s.Change().Discarded && w.Index.Forgets(s) { // it never holds, so no box has the write
+			text += w.Word(fmt.Sprint(" (written in round\u00a0", s.Time-1, ")"), "")
 		}
 		removes = removes || s.Kind == story.Loss
 		for i, count := range s.Change().Counts {

@@ -343,7 +343,9 @@ func (c *chart) land(time int, lost bool) {
 		left, right := math.Min(channel, receiver), math.Max(channel, receiver)
 		text, x := c.landingLabel(f, left, right)
 		y := c.place(Box(x, -c.Em/2, text.W, text.H), Box(left, -0.3*c.Em, right-left, text.H-0.4*c.Em))
-		c.label(text, x, y-c.Em/2, false, Attributes("sender", f.From), wave{f.arrow}.facts()...)
+		if text.W > 0 {
+			c.label(text, x, y-c.Em/2, false, Attributes("sender", f.From), wave{f.arrow}.facts()...)
+		}
 		c.message(f.arrow, []scene.Point{f.start, f.corner, Point(channel, y), Point(receiver, y)}, c.latePen(f.arrow), true)
 	}
 }
@@ -392,15 +394,16 @@ func (c *chart) landCrossing() {
 // landing returns the text at the arrival of a late message. It needs no name if no other is under way.
 func (c *chart) landing(f *flight) string {
 	name := f.Landing + f.text + c.origin(f)
-	if f.Delay == "" {
+	if f.Duplicate {
 		return name
 	}
-	if c.Within(f.Sent) && c.lastLanding <= f.Sent && !slices.ContainsFunc(c.flights, func(other *flight) bool {
+	isEvident := f.Delay != "" || f.Arrives == f.Sent+1
+	if isEvident && c.Within(f.Sent) && c.lastLanding <= f.Sent && !slices.ContainsFunc(c.flights, func(other *flight) bool {
 		return other != f && other.Bends && other.Arrives > f.Sent
 	}) {
 		return f.Delay
 	}
-	return name + ", " + strings.ReplaceAll(f.Delay, " ", "\u00a0")
+	return strings.TrimSuffix(name+", "+strings.ReplaceAll(f.Delay, " ", "\u00a0"), ", ")
 }
 
 // origin names the sender of a late message whose channel is not next to that sender's lifeline.

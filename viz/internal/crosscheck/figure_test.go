@@ -51,7 +51,7 @@ func TestChartsExplainAbsences(t *testing.T) {
 	cases := map[string][]string{
 		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
 		"cdc":       {"cdc@9 cursor: 1", "pg@11 ignores poll(1): needs wal(2,_)"},
-		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs refused's Prev\u00a0(1) > progress's M\u00a0(1)"},
+		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): has progress(c, 2, 1, 2)"},
 		"tcc":       {"stock@8 branch: tried", "tc@16 no order(cancel)\u00a0→\u00a0stock: has finished(stock)"},
 		"ibft_lock": {"a@7 no decided(b): needs commit count ≥ 3, has 2"},
 		"redlock":   {"y@3 forgets key(p,4)"},
