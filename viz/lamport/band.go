@@ -75,16 +75,16 @@ func (d *diagram) shadeBands() {
 	free := 0.0 // the y coordinate below the previous caption
 	for _, b := range d.bands {
 		top, bottom := d.bandExtent(b)
-		shapes := []scene.Shape{scene.Rectangle(scene.Box{X0: d.x[b.left] - 0.6*d.size, Y0: top, X1: d.x[b.right] + 0.6*d.size, Y1: bottom}, 3).Filled(d.palette.Shade)}
+		shapes := []scene.Shape{scene.Rectangle(scene.Box{X0: d.x[b.left] - 0.6*d.size, Y0: top, X1: d.x[b.right] + 0.6*d.size, Y1: bottom}, 3).Filled(d.theme.Shade)}
 		if b.lines != nil {
 			x := d.captionX
 			shapes = append(shapes, scene.Polyline(
 				scene.Point{X: x - 0.5*d.size, Y: top}, scene.Point{X: x, Y: top}, scene.Point{X: x, Y: bottom}, scene.Point{X: x - 0.5*d.size, Y: bottom},
-			).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 0.8}))
+			).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 0.8}))
 			y := max(top, free)
 			for _, line := range b.lines {
 				y += scene.Leading * d.labelSize()
-				shapes = append(shapes, scene.Text{String: line, At: scene.Point{X: x + 0.6*d.size, Y: y}, Size: d.labelSize(), Colour: d.palette.Lost})
+				shapes = append(shapes, scene.Text{String: line, At: scene.Point{X: x + 0.6*d.size, Y: y}, Size: d.labelSize(), Colour: d.theme.Bad})
 			}
 			free = y + 0.6*d.size
 		}

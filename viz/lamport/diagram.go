@@ -17,9 +17,9 @@ type diagram struct {
 	viz.Trace
 	Options
 	setting
-	size    float64
-	face    *scene.Typeface
-	palette scene.Palette
+	size  float64
+	face  *scene.Typeface
+	theme scene.Theme
 
 	lane      map[string]int
 	x         []float64 // by lane
@@ -79,7 +79,7 @@ func (r row) name() string {
 // planned lays out the rows and columns of a diagram. busy marks the times that must be drawn.
 func planned(t viz.Trace, o Options, s setting, busy map[int]bool) *diagram {
 	d := &diagram{
-		Trace: t, Options: o, setting: s, size: o.Points(), face: scene.NewTypeface(o.Family), palette: o.Palette(),
+		Trace: t, Options: o, setting: s, size: o.Points(), face: scene.NewTypeface(o.Family), theme: o.Theme(),
 		lane: map[string]int{}, crashed: map[string]int{}, outages: make([][]viz.Outage, len(t.Nodes)), inputs: map[int][]input{},
 		sent: map[int][]*arrow{}, labelled: map[int][]*arrow{}, inFlight: map[int][]*arrow{}, tags: map[int][]tag{},
 		switches: map[[2]int][]viz.Outage{}, numbers: map[string]int{},

@@ -28,7 +28,7 @@ func (d *diagram) gatherFolds() {
 			text = fmt.Sprintf("t = %d…%d: → ×%d", f.First, f.Last, f.Messages)
 		}
 		d.states[time] = append(d.states[time], state{
-			Time: time, Text: text, role: foldBox, label: text, colour: d.palette.Ink,
+			Time: time, Text: text, role: foldBox, label: text, colour: d.theme.Ink,
 		})
 	}
 }

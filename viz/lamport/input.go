@@ -80,9 +80,9 @@ func inputClass(fault bool) string {
 // inputArrow returns a short arrow that points right: straight for an input, a bolt for a fault.
 func (d *diagram) inputArrow(tip scene.Point, fault bool) (scene.Pen, []scene.Shape) {
 	at := func(x, y float64) scene.Point { return tip.Add(scene.Point{X: x * d.size, Y: y * d.size}) }
-	pen, line := scene.Pen{Colour: d.palette.Late, Width: 1.3}, scene.Polyline(at(-1.25, 0), tip)
+	pen, line := scene.Pen{Colour: d.theme.Late, Width: 1.3}, scene.Polyline(at(-1.25, 0), tip)
 	if fault {
-		pen = scene.Pen{Colour: d.palette.Lost, Width: 1}
+		pen = scene.Pen{Colour: d.theme.Bad, Width: 1}
 		line = scene.Polyline(at(-1.35, 0.1), at(-1.1, -0.35), at(-0.9, 0.35), at(-0.7, 0), tip)
 	}
 	return pen, []scene.Shape{line.Drawn(pen), scene.Arrowhead(at(-1.25, 0), tip, 0.7*d.size).Filled(pen.Colour)}

@@ -37,9 +37,9 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 		}
 		add(true, meaning, line.Drawn(pen), end)
 	}
-	red := scene.Pen{Colour: d.palette.Lost, Width: 1.4}
+	red := scene.Pen{Colour: d.theme.Bad, Width: 1.4}
 	add(len(d.Crashes) > 0, "crash", scene.Dagger(origin, 0.5*d.size).Drawn(red))
-	add(len(d.bands) > 0, "fault in effect", scene.Rectangle(box, 2).Filled(d.palette.Shade))
+	add(len(d.bands) > 0, "fault in effect", scene.Rectangle(box, 2).Filled(d.theme.Shade))
 	for _, r := range d.rows {
 		for _, in := range d.inputs[r.time] {
 			_, arrow := d.inputArrow(scene.Point{X: d.size}, in.fault)

@@ -60,7 +60,7 @@ func (d *diagram) paintOutages(lane int) {
 	x, name := d.x[lane], d.Nodes[lane]
 	for _, o := range d.outages[lane] {
 		down, back := d.outageWords()
-		bar := scene.Pen{Colour: d.palette.Lost, Width: 1.6}
+		bar := scene.Pen{Colour: d.theme.Bad, Width: 1.6}
 		var shapes []scene.Shape
 		for _, end := range []struct {
 			y     float64
@@ -73,7 +73,7 @@ func (d *diagram) paintOutages(lane int) {
 			}
 			shapes = append(shapes, scene.Polyline(scene.Point{X: x - 0.5*d.size, Y: end.y}, scene.Point{X: x + 0.5*d.size, Y: end.y}).Drawn(bar))
 			if end.word != "" {
-				word := scene.Text{String: end.word, At: scene.Point{X: x + 0.75*d.size, Y: end.y - 0.1*d.size}, Size: d.labelSize(), Colour: d.palette.Lost}
+				word := scene.Text{String: end.word, At: scene.Point{X: x + 0.75*d.size, Y: end.y - 0.1*d.size}, Size: d.labelSize(), Colour: d.theme.Bad}
 				shapes = append(shapes, d.backdrop(word.Box(d.face), d.around(end.time))...)
 				shapes = append(shapes, word)
 			}
@@ -101,11 +101,11 @@ func (d *diagram) outageEdges(lane, time int, last string, lastY float64) (strin
 		if o.Until == time {
 			id, y := fmt.Sprintf("u%d.%d", lane, o.Until), d.backY(o)
 			d.add(scene.Item{Class: "back", Node: &scene.Node{
-				ID: id, Label: "back", Form: "plaintext", Style: scene.Pen{Colour: d.palette.Lost, Width: 1},
+				ID: id, Label: "back", Form: "plaintext", Style: scene.Pen{Colour: d.theme.Bad, Width: 1},
 				Box: scene.Around(scene.Point{X: d.x[lane], Y: y}, d.size, d.size),
 			}})
 			d.add(scene.Item{Class: "piece down", Edge: &scene.Edge{
-				From: last, To: id, Style: scene.Pen{Colour: d.palette.Hair, Width: 0.5, Dash: []float64{1, 3}},
+				From: last, To: id, Style: scene.Pen{Colour: d.theme.Hair, Width: 0.5, Dash: []float64{1, 3}},
 				Route: scene.Polyline(scene.Point{X: d.x[lane], Y: lastY}, scene.Point{X: d.x[lane], Y: y}),
 			}})
 			last, lastY = id, y

@@ -8,7 +8,7 @@ func (d *diagram) paintOutcomes() {
 	for _, r := range d.cells {
 		h := d.size * (1.25*float64(r.lines) + 0.9)
 		d.add(scene.Item{Class: "outcome", Data: []scene.Attribute{{Name: "outcome", Value: r.name}}, Shapes: []scene.Shape{
-			scene.Rectangle(scene.Box{X0: d.margin() - 0.7*d.size, Y0: y, X1: d.right() - 0.8*d.size, Y1: y + h}, 2).Filled(d.palette.Band),
+			scene.Rectangle(scene.Box{X0: d.margin() - 0.7*d.size, Y0: y, X1: d.right() - 0.8*d.size, Y1: y + h}, 2).Filled(d.theme.Band),
 		}})
 		d.margined(r.name, "outcome-name", y+1.25*d.size)
 		lanes := 0
@@ -39,16 +39,16 @@ func (d *diagram) cell(r outcomeRow, c outcomeCell, top float64, lanes int) {
 		first += lanes
 	}
 	y := top + d.size*(1.25+1.25*float64(first))
-	colour, class := d.palette.Ink, "holds"
-	mark := scene.Tick(scene.Point{X: left + 0.4*d.size, Y: y - 0.33*d.size}, 0.33*d.size).Drawn(scene.Pen{Colour: d.palette.Soft, Width: 1})
+	colour, class := d.theme.Ink, "holds"
+	mark := scene.Tick(scene.Point{X: left + 0.4*d.size, Y: y - 0.33*d.size}, 0.33*d.size).Drawn(scene.Pen{Colour: d.theme.Soft, Width: 1})
 	if c.missing {
-		colour, class = d.palette.Lost, "missing"
-		mark = scene.Cross(scene.Point{X: left + 0.4*d.size, Y: y - 0.33*d.size}, 0.36*d.size).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.6})
+		colour, class = d.theme.Bad, "missing"
+		mark = scene.Cross(scene.Point{X: left + 0.4*d.size, Y: y - 0.33*d.size}, 0.36*d.size).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 1.6})
 	}
 	shapes := []scene.Shape{mark}
 	if c.missing {
 		box := scene.Box{X0: left - 0.4*d.size, Y0: y - 0.93*d.size, X1: left + w + 0.4*d.size, Y1: y + d.size*(0.27+1.25*float64(len(c.lines)-1))}
-		shapes = append([]scene.Shape{scene.Rectangle(box, 2).Filled(d.palette.Danger).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 0.8})}, shapes...)
+		shapes = append([]scene.Shape{scene.Rectangle(box, 2).Filled(d.theme.Danger).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 0.8})}, shapes...)
 	}
 	for k, line := range c.lines {
 		shapes = append(shapes, scene.Text{String: line, At: scene.Point{X: left + 1.2*d.size, Y: y + 1.25*float64(k)*d.size}, Size: d.size, Bold: c.missing, Colour: colour})

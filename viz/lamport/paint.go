@@ -59,7 +59,7 @@ func (d *diagram) heading() {
 // margined writes a text in the left margin.
 func (d *diagram) margined(text, class string, baseline float64) {
 	d.add(scene.Item{Class: class, Shapes: []scene.Shape{scene.Text{
-		String: text, At: scene.Point{X: d.margin() - 1.2*d.size, Y: baseline}, Anchor: scene.End, Size: d.labelSize(), Colour: d.palette.Soft,
+		String: text, At: scene.Point{X: d.margin() - 1.2*d.size, Y: baseline}, Anchor: scene.End, Size: d.labelSize(), Colour: d.theme.Soft,
 	}}})
 }
 
@@ -69,8 +69,8 @@ func (d *diagram) time(r row) {
 	number := strconv.Itoa(r.time)
 	class := "time"
 	shapes := []scene.Shape{
-		scene.Polyline(scene.Point{X: d.margin() - 0.7*d.size, Y: y}, scene.Point{X: d.right() - 0.8*d.size, Y: y}).Drawn(scene.Pen{Colour: d.palette.Hair, Width: 0.5}),
-		scene.Text{String: r.name(), At: scene.Point{X: d.margin() - 1.2*d.size, Y: y + 0.32*d.size}, Anchor: scene.End, Size: d.labelSize(), Colour: d.palette.Soft},
+		scene.Polyline(scene.Point{X: d.margin() - 0.7*d.size, Y: y}, scene.Point{X: d.right() - 0.8*d.size, Y: y}).Drawn(scene.Pen{Colour: d.theme.Hair, Width: 0.5}),
+		scene.Text{String: r.name(), At: scene.Point{X: d.margin() - 1.2*d.size, Y: y + 0.32*d.size}, Anchor: scene.End, Size: d.labelSize(), Colour: d.theme.Soft},
 	}
 	data := []scene.Attribute{{Name: "time", Value: number}}
 	if r.gap {
@@ -89,14 +89,14 @@ func (d *diagram) lifeline(i int) {
 	h := d.size * (1.15*float64(len(lines)-1) + 1.7)
 	bottom := d.top - 1.9*d.size
 	box := scene.Box{X0: x - w/2, Y0: bottom - h, X1: x + w/2, Y1: bottom}
-	pen := scene.Pen{Colour: d.palette.Ink, Width: 0.8}
+	pen := scene.Pen{Colour: d.theme.Ink, Width: 0.8}
 	if d.Outside[n] {
-		pen = scene.Pen{Colour: d.palette.Faint, Width: 0.8, Dash: []float64{1.5, 1.5}}
+		pen = scene.Pen{Colour: d.theme.Rule, Width: 0.8, Dash: []float64{1.5, 1.5}}
 	}
 	shapes := []scene.Shape{scene.Rectangle(box, 2.5).Drawn(pen).Filled(scene.White)}
 	for k, line := range lines {
 		at := scene.Point{X: x, Y: box.Y0 + d.size*(1.15+1.15*float64(k))}
-		shapes = append(shapes, scene.Text{String: line, At: at, Anchor: scene.Middle, Size: d.size, Bold: !d.Outside[n], Colour: d.palette.Ink})
+		shapes = append(shapes, scene.Text{String: line, At: at, Anchor: scene.Middle, Size: d.size, Bold: !d.Outside[n], Colour: d.theme.Ink})
 	}
 	id := "p" + strconv.Itoa(i)
 	d.add(scene.Item{
@@ -104,10 +104,10 @@ func (d *diagram) lifeline(i int) {
 		Node: &scene.Node{ID: id, Label: n, Box: box, Form: "box", Style: pen},
 	})
 	end := d.departure(d.Last) + 0.9*d.size
-	alive := scene.Pen{Colour: d.palette.Ink, Width: 0.9}
-	dead := scene.Pen{Colour: d.palette.Faint, Width: 0.9, Dash: []float64{3, 2.5}}
+	alive := scene.Pen{Colour: d.theme.Ink, Width: 0.9}
+	dead := scene.Pen{Colour: d.theme.Rule, Width: 0.9, Dash: []float64{3, 2.5}}
 	if d.Outside[n] {
-		alive = scene.Pen{Colour: d.palette.Faint, Width: 0.7, Dash: []float64{1, 2}}
+		alive = scene.Pen{Colour: d.theme.Rule, Width: 0.7, Dash: []float64{1, 2}}
 	}
 	stop := end
 	if t, crashes := d.crashed[n]; crashes {
@@ -183,9 +183,9 @@ func (d *diagram) events(i int) {
 				Class: "crash", Title: fmt.Sprintf("† %s@%d", n, t), Data: []scene.Attribute{{Name: "node", Value: n}, {Name: "time", Value: strconv.Itoa(t)}},
 				Shapes: []scene.Shape{
 					scene.Circle(c, 0.72*d.size).Filled(scene.White),
-					scene.Dagger(c, 0.62*d.size).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.8}),
+					scene.Dagger(c, 0.62*d.size).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 1.8}),
 				},
-				Node: &scene.Node{ID: fmt.Sprintf("c%d", i), Label: "†", Box: scene.Around(c, d.size, d.size), Form: "plaintext", Style: scene.Pen{Colour: d.palette.Lost, Width: 1}},
+				Node: &scene.Node{ID: fmt.Sprintf("c%d", i), Label: "†", Box: scene.Around(c, d.size, d.size), Form: "plaintext", Style: scene.Pen{Colour: d.theme.Bad, Width: 1}},
 			})
 			last, lastY = d.segment(i, last, lastY, fmt.Sprintf("c%d", i), c.Y, false)
 		}
@@ -199,7 +199,7 @@ func (d *diagram) events(i int) {
 		id := event(i, t)
 		d.add(scene.Item{
 			Class: "event", Shapes: shapes,
-			Node: &scene.Node{ID: id, Box: scene.Around(scene.Point{X: x, Y: y}, 0.4*d.size, 0.4*d.size), Form: "point", Style: scene.Pen{Colour: d.palette.Ink, Width: 1}},
+			Node: &scene.Node{ID: id, Box: scene.Around(scene.Point{X: x, Y: y}, 0.4*d.size, 0.4*d.size), Form: "point", Style: scene.Pen{Colour: d.theme.Ink, Width: 1}},
 		})
 		last, lastY = d.segment(i, last, lastY, id, y, crashes && t >= crash)
 	}
@@ -209,18 +209,18 @@ func (d *diagram) events(i int) {
 func (d *diagram) dot(lane, time int) scene.Colour {
 	for _, a := range d.sent[time] {
 		if a.from == lane && !a.faint {
-			return d.palette.Ink
+			return d.theme.Ink
 		}
 	}
-	return d.palette.Faint
+	return d.theme.Rule
 }
 
 // segment adds a lifeline segment as a graph edge. It has no shapes, because the lifeline is already
 // drawn.
 func (d *diagram) segment(i int, from string, fromY float64, to string, toY float64, dead bool) (string, float64) {
-	pen := scene.Pen{Colour: d.palette.Ink, Width: 0.9}
+	pen := scene.Pen{Colour: d.theme.Ink, Width: 0.9}
 	if dead {
-		pen = scene.Pen{Colour: d.palette.Faint, Width: 0.9, Dash: []float64{3, 2.5}}
+		pen = scene.Pen{Colour: d.theme.Rule, Width: 0.9, Dash: []float64{3, 2.5}}
 	}
 	d.add(scene.Item{Class: "piece", Edge: &scene.Edge{
 		From: from, To: to, Style: pen,
@@ -242,18 +242,18 @@ func (d *diagram) differences() {
 			Class: "mark", Title: m.Text, Data: []scene.Attribute{{Name: "time", Value: strconv.Itoa(m.Time)}},
 			Shapes: []scene.Shape{
 				scene.Polyline(scene.Point{X: left, Y: y}, scene.Point{X: d.right() - 0.8*d.size, Y: y}).Drawn(d.differencePen()),
-				scene.Polygon(scene.Point{X: left - 0.1*d.size, Y: y - 0.45*d.size}, scene.Point{X: left + 0.8*d.size, Y: y}, scene.Point{X: left - 0.1*d.size, Y: y + 0.45*d.size}).Filled(d.palette.Lost),
+				scene.Polygon(scene.Point{X: left - 0.1*d.size, Y: y - 0.45*d.size}, scene.Point{X: left + 0.8*d.size, Y: y}, scene.Point{X: left - 0.1*d.size, Y: y + 0.45*d.size}).Filled(d.theme.Bad),
 			},
 		})
 	}
 }
 
 func (d *diagram) differencePen() scene.Pen {
-	return scene.Pen{Colour: d.palette.Lost, Width: 0.9, Dash: []float64{6, 2, 1, 2}}
+	return scene.Pen{Colour: d.theme.Bad, Width: 0.9, Dash: []float64{6, 2, 1, 2}}
 }
 
 func (d *diagram) ring(centre scene.Point, radius float64) scene.Shape {
-	return scene.Circle(centre, radius).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.2, Dash: []float64{2, 1.2}})
+	return scene.Circle(centre, radius).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 1.2, Dash: []float64{2, 1.2}})
 }
 
 // marks draws the marks of single nodes as rings.

@@ -13,24 +13,24 @@ import (
 
 // arrowStyle returns an arrow's pen and its meaning for the legend.
 func (d *diagram) arrowStyle(a *arrow) (scene.Pen, string) {
-	faintDashes := scene.Pen{Colour: d.palette.Faint, Width: 0.7, Dash: []float64{2.5, 2}}
+	faintDashes := scene.Pen{Colour: d.theme.Rule, Width: 0.7, Dash: []float64{2.5, 2}}
 	switch {
 	case a.lost && a.faint && a.ending == viz.AfterEnd:
 		return faintDashes, "still in flight"
 	case a.lost && a.faint:
 		return faintDashes, "other lost message"
 	case a.ending == viz.AfterEnd:
-		return scene.Pen{Colour: d.palette.Late, Width: 1.3}, "still in flight"
+		return scene.Pen{Colour: d.theme.Late, Width: 1.3}, "still in flight"
 	case a.lost:
-		return scene.Pen{Colour: d.palette.Lost, Width: 1.1, Dash: []float64{3, 2}}, "lost"
+		return scene.Pen{Colour: d.theme.Bad, Width: 1.1, Dash: []float64{3, 2}}, "lost"
 	case a.faint:
-		return scene.Pen{Colour: d.palette.Faint, Width: 0.7}, "other message"
+		return scene.Pen{Colour: d.theme.Rule, Width: 0.7}, "other message"
 	case a.copied:
-		return scene.Pen{Colour: d.palette.Late, Width: 1, Dash: []float64{7, 1.5}}, "duplicate"
+		return scene.Pen{Colour: d.theme.Late, Width: 1, Dash: []float64{7, 1.5}}, "duplicate"
 	case a.late > 0:
-		return scene.Pen{Colour: d.palette.Late, Width: 1.3}, "delayed"
+		return scene.Pen{Colour: d.theme.Late, Width: 1.3}, "delayed"
 	}
-	return scene.Pen{Colour: d.palette.Ink, Width: 1}, "message"
+	return scene.Pen{Colour: d.theme.Ink, Width: 1}, "message"
 }
 
 // arrow draws an arrow without its label.
@@ -179,13 +179,13 @@ func (d *diagram) around(time int) []*arrow { return slices.Concat(d.inFlight[ti
 func (d *diagram) labelColour(a *arrow) scene.Colour {
 	switch {
 	case a.faint:
-		return d.palette.Soft
+		return d.theme.Soft
 	case a.lost && a.ending != viz.AfterEnd:
-		return d.palette.Lost
+		return d.theme.Bad
 	case a.delayedOrCopied():
-		return d.palette.Late
+		return d.theme.Late
 	}
-	return d.palette.Ink
+	return d.theme.Ink
 }
 
 // tag draws a label beside its arrow.

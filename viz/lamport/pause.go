@@ -21,7 +21,7 @@ func (d *diagram) pauseLabels() (labels []viz.Input) {
 }
 
 func (d *diagram) pauseBar(b scene.Box) scene.Shape {
-	return scene.Rectangle(b, 1).Filled(scene.White).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1})
+	return scene.Rectangle(b, 1).Filled(scene.White).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 1})
 }
 
 // paintPauses draws a hollow bar over the lifeline for the rounds in which a node takes no step.

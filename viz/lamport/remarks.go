@@ -24,7 +24,7 @@ func (d *diagram) remarks() []remark {
 		parts = append(parts, key(i+1)+"\u00a0"+strings.ReplaceAll(text, " ", "\u00a0"))
 	}
 	for _, line := range d.flowed(parts) {
-		list = append(list, remark{"legend", line, d.palette.Ink})
+		list = append(list, remark{"legend", line, d.theme.Ink})
 	}
 	if d.band == 0 {
 		for _, b := range d.bands {
@@ -32,13 +32,13 @@ func (d *diagram) remarks() []remark {
 				continue
 			}
 			for _, line := range d.face.Wrap(b.Text, d.labelSize(), d.room(), 4) {
-				list = append(list, remark{"band-text", line, d.palette.Lost})
+				list = append(list, remark{"band-text", line, d.theme.Bad})
 			}
 		}
 	}
 	for _, text := range d.unmarkedFaults() {
 		for _, line := range d.face.Wrap(text, d.labelSize(), d.room(), 40) {
-			list = append(list, remark{"unseen", line, d.palette.Lost})
+			list = append(list, remark{"unseen", line, d.theme.Bad})
 		}
 	}
 	return list

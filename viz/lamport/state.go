@@ -70,9 +70,9 @@ func (d *diagram) gatherStates() {
 		if c.Kind == viz.Blocked {
 			c.Text = comparison().ReplaceAllString(c.Text, "\u00a0$1\u00a0")
 		}
-		s := state{Change: c, role: changeBox, lane: lane, label: c.Text, colour: d.palette.Ink}
+		s := state{Change: c, role: changeBox, lane: lane, label: c.Text, colour: d.theme.Ink}
 		if c.Violating {
-			s.colour = d.palette.Lost
+			s.colour = d.theme.Bad
 		}
 		if at := (place{c.Node, c.Time}); ordinary(c) && total[at] > maxStates {
 			seen[at]++
@@ -131,19 +131,19 @@ func (d *diagram) stateFrame(b scene.Box, c viz.Change) scene.Shape {
 		return caption.NoteFrame(d.Style, b)
 	}
 	if c.Kind == viz.Blocked {
-		return scene.Rectangle(b, 2).Filled(scene.White).Drawn(scene.Pen{Colour: d.palette.Ink, Width: 0.7, Dash: []float64{2, 1.2}})
+		return scene.Rectangle(b, 2).Filled(scene.White).Drawn(scene.Pen{Colour: d.theme.Ink, Width: 0.7, Dash: []float64{2, 1.2}})
 	}
 	if c.Violating {
-		return scene.Rectangle(b, 2).Filled(d.palette.Danger).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.3})
+		return scene.Rectangle(b, 2).Filled(d.theme.Danger).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 1.3})
 	}
-	return scene.Rectangle(b, 2).Filled(d.palette.Sent).Drawn(scene.Pen{Colour: d.palette.Soft, Width: 0.5})
+	return scene.Rectangle(b, 2).Filled(d.theme.Sent).Drawn(scene.Pen{Colour: d.theme.Soft, Width: 0.5})
 }
 
 func (d *diagram) paintStrips() {
 	for _, r := range d.rows {
 		if d.strip[r.time] > 0 && !r.folded {
 			b := scene.Box{X0: d.margin() - 0.7*d.size, Y0: d.at(r.time), X1: d.right() - 0.8*d.size, Y1: d.departure(r.time)}
-			d.add(scene.Item{Class: "strip", Shapes: []scene.Shape{scene.Rectangle(b, 0).Filled(d.palette.Band)}})
+			d.add(scene.Item{Class: "strip", Shapes: []scene.Shape{scene.Rectangle(b, 0).Filled(d.theme.Band)}})
 		}
 	}
 }
@@ -153,10 +153,10 @@ func (d *diagram) frame(s state, b scene.Box) (class string, shapes []scene.Shap
 	plain := scene.Rectangle(b, 2).Filled(scene.White)
 	switch {
 	case s.role == sendBox:
-		return "label sender", []scene.Shape{plain.Drawn(scene.Pen{Colour: d.palette.Hair, Width: 0.5})}
+		return "label sender", []scene.Shape{plain.Drawn(scene.Pen{Colour: d.theme.Hair, Width: 0.5})}
 	case s.role == foldBox:
-		pen := scene.Pen{Colour: d.palette.Soft, Width: 0.6, Dash: []float64{1, 1.5}}
-		return "fold", []scene.Shape{plain.Filled(d.palette.Band).Drawn(pen)}
+		pen := scene.Pen{Colour: d.theme.Soft, Width: 0.6, Dash: []float64{1, 1.5}}
+		return "fold", []scene.Shape{plain.Filled(d.theme.Band).Drawn(pen)}
 	case s.role == inputBox:
 		tip := scene.Point{X: b.X0 + (inputIndent+0.15)*d.size, Y: b.Y0 + 0.72*d.size}
 		_, arrow := d.inputArrow(tip, s.fault)

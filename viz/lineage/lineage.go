@@ -44,7 +44,7 @@ type Options struct {
 func Draw(g viz.Graph, o Options) *scene.Scene { return newDiagram(g, o).draw() }
 
 func newDiagram(g viz.Graph, o Options) *diagram {
-	d := &diagram{Options: o, face: scene.NewTypeface(o.Family), palette: o.Palette(), total: max(len(g.Nodes), o.Of)}
+	d := &diagram{Options: o, face: scene.NewTypeface(o.Family), theme: o.Theme(), total: max(len(g.Nodes), o.Of)}
 	d.Graph, d.folded = fold(g, o.Fold)
 	d.boxes = len(d.Nodes)
 	d.breakCycles()
@@ -69,11 +69,11 @@ func (d *diagram) draw() *scene.Scene {
 type diagram struct {
 	viz.Graph
 	Options
-	face    *scene.Typeface
-	palette scene.Palette
-	folded  folding
-	total   int // the number of nodes in the whole graph
-	boxes   int // the number of them that are drawn
+	face   *scene.Typeface
+	theme  scene.Theme
+	folded folding
+	total  int // the number of nodes in the whole graph
+	boxes  int // the number of them that are drawn
 	setting
 
 	goalLabel  string // of the root before folding, if there is only one

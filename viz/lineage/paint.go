@@ -67,7 +67,7 @@ func (d *diagram) paint() *scene.Scene {
 	for k, note := range notes {
 		at := scene.Point{X: 0.6 * d.size, Y: s.H - d.size*(0.8+1.15*float64(len(notes)-1-k))}
 		s.Items = append(s.Items, scene.Item{Class: "folded", Shapes: []scene.Shape{
-			scene.Text{String: note, At: at, Size: d.small(), Colour: d.palette.Soft},
+			scene.Text{String: note, At: at, Size: d.small(), Colour: d.theme.Soft},
 		}})
 	}
 	d.addFalsifier(s)
@@ -138,18 +138,18 @@ func (d *diagram) bandItems(margin, width float64) []scene.Item {
 		}
 		var shapes []scene.Shape
 		if i%2 == 0 {
-			shapes = append(shapes, scene.Rectangle(scene.Box{X0: -margin + d.border()/3, Y0: low, X1: width - margin - d.border()/3, Y1: high}, 0).Filled(d.palette.Band))
+			shapes = append(shapes, scene.Rectangle(scene.Box{X0: -margin + d.border()/3, Y0: low, X1: width - margin - d.border()/3, Y1: high}, 0).Filled(d.theme.Band))
 		}
 		at := scene.Point{X: -0.75 * d.border(), Y: (d.layout.Layers[b.first].Low+d.layout.Layers[b.first].High)/2 + 0.3*d.size}
 		switch {
 		case word == "":
 		case d.Width > 0:
 			above := scene.Point{X: at.X, Y: at.Y - 1.1*d.size}
-			shapes = append(shapes, scene.Text{String: word, At: above, Anchor: scene.End, Size: d.small(), Colour: d.palette.Soft})
+			shapes = append(shapes, scene.Text{String: word, At: above, Anchor: scene.End, Size: d.small(), Colour: d.theme.Soft})
 		default:
 			text = word + " " + text
 		}
-		shapes = append(shapes, scene.Text{String: text, At: at, Anchor: scene.End, Size: d.small(), Colour: d.palette.Soft})
+		shapes = append(shapes, scene.Text{String: text, At: at, Anchor: scene.End, Size: d.small(), Colour: d.theme.Soft})
 		items = append(items, scene.Item{Class: "time", Data: []scene.Attribute{{Name: "time", Value: strconv.Itoa(b.time)}}, Shapes: shapes})
 	}
 	return items
@@ -162,12 +162,12 @@ func (d *diagram) laneItems() []scene.Item {
 		s := d.layout.Lanes[i]
 		shapes := []scene.Shape{scene.Text{
 			String: d.face.Wrap(name, d.size, s.High-s.Low, 1)[0], At: scene.Point{X: (s.Low + s.High) / 2, Y: -1.3 * d.size},
-			Anchor: scene.Middle, Size: d.size, Bold: true, Colour: d.palette.Ink,
+			Anchor: scene.Middle, Size: d.size, Bold: true, Colour: d.theme.Ink,
 		}}
 		if i > 0 {
 			x := (d.layout.Lanes[i-1].High + s.Low) / 2
 			line := scene.Polyline(scene.Point{X: x, Y: -2 * d.size}, scene.Point{X: x, Y: d.layout.H + 0.6*d.size})
-			shapes = append(shapes, line.Drawn(scene.Pen{Colour: d.palette.Faint, Width: 0.6, Dash: []float64{1, 2.5}}))
+			shapes = append(shapes, line.Drawn(scene.Pen{Colour: d.theme.Rule, Width: 0.6, Dash: []float64{1, 2.5}}))
 		}
 		items = append(items, scene.Item{Class: "lane", Data: []scene.Attribute{{Name: "node", Value: name}}, Shapes: shapes})
 	}
@@ -178,14 +178,14 @@ func (d *diagram) pen(n *viz.GraphNode, root bool) scene.Pen {
 	if d.tuplesOnly {
 		return d.tuplePen(viz.GraphEdge{Strong: n.Strong}, n.Cut)
 	}
-	pen := scene.Pen{Colour: d.palette.Ink, Width: 0.8}
+	pen := scene.Pen{Colour: d.theme.Ink, Width: 0.8}
 	switch {
 	case n.Cut:
-		pen = scene.Pen{Colour: d.palette.Lost, Width: 1.1}
+		pen = scene.Pen{Colour: d.theme.Bad, Width: 1.1}
 	case n.Late:
-		pen = scene.Pen{Colour: d.palette.Late, Width: 1.1}
+		pen = scene.Pen{Colour: d.theme.Late, Width: 1.1}
 	case n.Kind == viz.Rule:
-		pen = scene.Pen{Colour: d.palette.Soft, Width: 0.6}
+		pen = scene.Pen{Colour: d.theme.Soft, Width: 0.6}
 	}
 	if n.Absent {
 		pen.Dash = []float64{3, 2}
@@ -202,7 +202,7 @@ func (d *diagram) pen(n *viz.GraphNode, root bool) scene.Pen {
 // edge draws a dependency. The arrow points up, from premise to conclusion.
 func (d *diagram) edge(i, from, to int) scene.Item {
 	route := d.layout.Routes[i]
-	pen := scene.Pen{Colour: d.palette.Soft, Width: 0.7}
+	pen := scene.Pen{Colour: d.theme.Soft, Width: 0.7}
 	a, b := &d.Nodes[from], &d.Nodes[to]
 	class, label := "edge", ""
 	switch {
@@ -216,7 +216,7 @@ func (d *diagram) edge(i, from, to int) scene.Item {
 			label = "× " + e.Fault // DOT cannot cross out an edge
 		}
 	case (a.Cut && b.Cut) || (a.Kind == viz.Goal && a.Cut && b.Absent) || (b.Cut && a.Absent):
-		pen = scene.Pen{Colour: d.palette.Lost, Width: 0.9}
+		pen = scene.Pen{Colour: d.theme.Bad, Width: 0.9}
 		class = "edge cut"
 	}
 	if a.Absent || b.Absent {
@@ -254,16 +254,16 @@ func (d *diagram) outline(n *viz.GraphNode, b scene.Box, root bool) (shapes []sc
 	pen := d.pen(n, root)
 	switch n.Kind {
 	case viz.Goal:
-		fill := d.palette.Goal
+		fill := scene.White
 		if n.Cut {
-			fill = d.palette.Danger
+			fill = d.theme.Danger
 		} else if n.Given {
-			fill = d.palette.Fact
-		} else if root && !d.Mono {
-			fill = scene.RGB(0xfff3bf)
+			fill = d.theme.Fact
+		} else if root {
+			fill = d.theme.Remark
 		}
 		if n.Frontier {
-			shapes = append(shapes, scene.Rectangle(b.Grown(0.28*d.size), 0.95*d.size).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.4}).Filled(scene.White))
+			shapes = append(shapes, scene.Rectangle(b.Grown(0.28*d.size), 0.95*d.size).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 1.4}).Filled(scene.White))
 		}
 		shapes = append(shapes, scene.Rectangle(b, 0.7*d.size).Drawn(pen).Filled(fill))
 		if n.Given {
@@ -271,10 +271,10 @@ func (d *diagram) outline(n *viz.GraphNode, b scene.Box, root bool) (shapes []sc
 			shapes = append(shapes, line.Drawn(scene.Pen{Colour: pen.Colour, Width: 0.7}))
 		}
 	case viz.Sent:
-		fill, tip := d.palette.Sent, min(0.8*d.size, b.Width()/4)
+		fill, tip := d.theme.Sent, min(0.8*d.size, b.Width()/4)
 		switch {
 		case n.Cut:
-			fill = d.palette.Danger
+			fill = d.theme.Danger
 		case n.Absent:
 			fill = scene.White
 		}
@@ -287,7 +287,7 @@ func (d *diagram) outline(n *viz.GraphNode, b scene.Box, root bool) (shapes []sc
 		shapes = append(shapes, scene.Rectangle(b, 0).Drawn(pen).Filled(scene.White))
 	case viz.Leaf:
 		if n.Alike == faultsAlone {
-			shapes = append(shapes, scene.Rectangle(b, 0).Drawn(pen).Filled(d.palette.Danger))
+			shapes = append(shapes, scene.Rectangle(b, 0).Drawn(pen).Filled(d.theme.Danger))
 		} else {
 			shapes = append(shapes, scene.Rectangle(b, 0).Filled(scene.White))
 		}
@@ -309,9 +309,9 @@ func (d *diagram) node(i int) scene.Item {
 	root := slices.Contains(d.Roots, i)
 	pen, shapes := d.pen(n, root), d.outline(n, b, root)
 	form, class := forms[n.Kind], kinds[n.Kind]
-	text := d.palette.Ink
+	text := d.theme.Ink
 	if n.Kind == viz.Rule || n.Kind == viz.Leaf {
-		text = d.palette.Soft
+		text = d.theme.Soft
 	}
 	if d.isFaults(i) {
 		form, class = "box", "fault"
@@ -321,10 +321,10 @@ func (d *diagram) node(i int) scene.Item {
 		class = tupleClass("tuple", n.Strong, n.Cut)
 	case n.Cut:
 		class += " cut"
-		text = d.palette.Lost
+		text = d.theme.Bad
 	case n.Late:
 		class += " late"
-		text = d.palette.Late
+		text = d.theme.Late
 	}
 	if n.Absent {
 		class += " absent"
@@ -346,7 +346,7 @@ func (d *diagram) node(i int) scene.Item {
 		if n.Crash {
 			mark = scene.Dagger(c, 1.3*r)
 		}
-		shapes = append(shapes, mark.Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.3}))
+		shapes = append(shapes, mark.Drawn(scene.Pen{Colour: d.theme.Bad, Width: 1.3}))
 		if n.Kind == viz.Goal || n.Kind == viz.Sent || d.isFaults(i) {
 			x += 0.5 * d.size
 		}

@@ -28,14 +28,12 @@ func (d *diagram) hasLostEdge() bool {
 
 // tuplePen returns the pen of an edge, or of the tuple that has the same attributes.
 func (d *diagram) tuplePen(e viz.GraphEdge, lost bool) scene.Pen {
-	pen := scene.Pen{Colour: d.palette.Soft, Width: 0.6}
+	pen := scene.Pen{Colour: d.theme.Soft, Width: 0.6}
 	if e.Strong {
-		pen = scene.Pen{Colour: scene.RGB(0x16559b), Width: 1.6}
+		pen = scene.Pen{Colour: d.theme.Chain, Width: 1.6}
 	}
 	if lost {
-		pen.Colour = d.palette.Lost
-	} else if e.Strong && d.Mono {
-		pen.Colour = d.palette.Ink
+		pen.Colour = d.theme.Bad
 	}
 	if e.Message {
 		pen.Dash = []float64{3.5, 2.2}
@@ -61,7 +59,7 @@ func (d *diagram) textHeight(lines []string) float64 {
 func (d *diagram) centered(lines []string, b scene.Box) (shapes []scene.Shape) {
 	for k, line := range lines {
 		at := scene.Point{X: b.Centre().X, Y: b.Y0 + d.size*(1.17+scene.Leading*float64(k))}
-		shapes = append(shapes, scene.Text{String: line, At: at, Anchor: scene.Middle, Size: d.size, Colour: d.palette.Ink})
+		shapes = append(shapes, scene.Text{String: line, At: at, Anchor: scene.Middle, Size: d.size, Colour: d.theme.Ink})
 	}
 	return shapes
 }
@@ -88,7 +86,7 @@ func (d *diagram) noteItem(i int) scene.Item {
 }
 
 func (d *diagram) cross(at scene.Point) scene.Shape {
-	return scene.Cross(at, 0.36*d.size).Drawn(scene.Pen{Colour: d.palette.Lost, Width: 1.6})
+	return scene.Cross(at, 0.36*d.size).Drawn(scene.Pen{Colour: d.theme.Bad, Width: 1.6})
 }
 
 // lossItems crosses out lost messages, and names the fault if its label finds a free place.
@@ -106,7 +104,7 @@ func (d *diagram) lossItems() (items []scene.Item) {
 		for side, anchor := range []scene.Anchor{scene.Start, scene.End} {
 			label := scene.Text{
 				String: e.Fault, At: at.Add(scene.Point{X: (0.6 - 1.2*float64(side)) * d.size, Y: 0.3 * d.size}),
-				Anchor: anchor, Size: d.small(), Colour: d.palette.Lost,
+				Anchor: anchor, Size: d.small(), Colour: d.theme.Bad,
 			}
 			b := label.Box(d.face)
 			if b.X0 > -0.5*d.size && b.X1 < d.layout.W+d.border() && !slices.ContainsFunc(taken, b.Overlaps) {

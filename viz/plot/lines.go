@@ -51,7 +51,7 @@ func (l Lines) lay(style scene.Style, width float64) *scene.Scene {
 		if len(path) == 0 {
 			continue
 		}
-		ink := c.inks[i%len(c.inks)]
+		ink := c.theme.Series[i%len(c.theme.Series)]
 		item := scene.Item{Class: "series", Title: s.Name}
 		item.Shapes = append(item.Shapes, scene.Polyline(path...).Drawn(scene.Pen{Colour: ink, Width: 1.2, Dash: dash(i)}))
 		for _, at := range path {
@@ -89,7 +89,7 @@ func (c *canvas) nameEnds(ends []end, x float64) {
 		shapes := []scene.Shape{scene.Text{String: e.name, At: at, Size: c.size, Colour: e.ink}}
 		if e.at.X < x-1.5*c.size || places[i] != e.at.Y { // the line ends early, or its name was moved
 			guide := scene.Polyline(scene.Point{X: e.at.X + 0.4*c.size, Y: e.at.Y}, scene.Point{X: x - 0.2*c.size, Y: places[i]})
-			shapes = append(shapes, guide.Drawn(scene.Pen{Colour: c.palette.Hair, Width: 0.6}))
+			shapes = append(shapes, guide.Drawn(scene.Pen{Colour: c.theme.Hair, Width: 0.6}))
 		}
 		c.items = append(c.items, scene.Item{Class: "name", Shapes: shapes})
 	}

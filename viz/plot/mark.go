@@ -28,11 +28,3 @@ func mark(i int, at scene.Point, r float64, ink, inside scene.Colour) scene.Path
 func dash(i int) []float64 {
 	return [...][]float64{nil, {5, 2}, {1.5, 1.5}, {6, 1.5, 1.5, 1.5}, {3, 1}, {9, 2}}[i%6]
 }
-
-// inks returns the colours of the series, which also differ in brightness.
-func inks(s scene.Style) []scene.Colour {
-	if s.Mono {
-		return []scene.Colour{scene.RGB(0), scene.RGB(0x555555), scene.RGB(0x888888)}
-	}
-	return []scene.Colour{scene.RGB(0x16559b), scene.RGB(0xc4541c), scene.RGB(0x2c7d4f), scene.RGB(0x7b4397), scene.RGB(0x777777)}
-}

@@ -43,11 +43,11 @@ func (r Rows) lay(style scene.Style, width float64) *scene.Scene {
 		item := scene.Item{Class: "row", Title: row.Name}
 		item.Shapes = append(item.Shapes,
 			scene.Polyline(scene.Point{X: left, Y: y}, scene.Point{X: left + width, Y: y}).Drawn(c.hair()),
-			scene.Text{String: row.Name, At: scene.Point{X: left - 0.6*c.size, Y: y + 0.33*c.size}, Anchor: scene.End, Size: c.size, Colour: c.palette.Ink})
+			scene.Text{String: row.Name, At: scene.Point{X: left - 0.6*c.size, Y: y + 0.33*c.size}, Anchor: scene.End, Size: c.size, Colour: c.theme.Ink})
 		for m, n := range row.Numbers {
 			item.Data = append(item.Data, scene.Attribute{Name: fmt.Sprintf("m%d", m), Value: fmt.Sprintf("%g", n)})
 			if x.drawable(n) {
-				item.Shapes = append(item.Shapes, mark(m, scene.Point{X: x.at(n), Y: y}, 0.33*c.size, c.inks[m%len(c.inks)], 0))
+				item.Shapes = append(item.Shapes, mark(m, scene.Point{X: x.at(n), Y: y}, 0.33*c.size, c.theme.Series[m%len(c.theme.Series)], 0))
 			}
 		}
 		c.items = append(c.items, item)
@@ -58,7 +58,7 @@ func (r Rows) lay(style scene.Style, width float64) *scene.Scene {
 // key names the marks above the plot, outside the data.
 func (c *canvas) key(marks []string, right float64) {
 	c.eachKey(marks, right, func(i int, at scene.Point) {
-		ink := c.inks[i%len(c.inks)]
+		ink := c.theme.Series[i%len(c.theme.Series)]
 		c.items = append(c.items, scene.Item{Class: "key", Title: marks[i], Shapes: []scene.Shape{
 			mark(i, scene.Point{X: at.X + 0.4*c.size, Y: at.Y - 0.33*c.size}, 0.33*c.size, ink, 0),
 			scene.Text{String: marks[i], At: scene.Point{X: at.X + 1.2*c.size, Y: at.Y}, Size: c.size, Colour: ink},

@@ -38,7 +38,7 @@ func (s Scatter) lay(style scene.Style, width float64) *scene.Scene {
 			at := scene.Point{X: x.at(p.X), Y: y.at(p.Y)}
 			if cell := [2]int{int(at.X), int(at.Y)}; x.drawable(p.X) && y.drawable(p.Y) && !taken[cell] {
 				taken[cell] = true
-				item.Shapes = append(item.Shapes, mark(i, at, 0.22*c.size, c.inks[i%len(c.inks)], 0))
+				item.Shapes = append(item.Shapes, mark(i, at, 0.22*c.size, c.theme.Series[i%len(c.theme.Series)], 0))
 			}
 		}
 		c.items = append(c.items, item)

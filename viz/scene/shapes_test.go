@@ -2,6 +2,8 @@ package scene
 
 import (
 	"math"
+	"reflect"
+	"slices"
 	"testing"
 )
 
@@ -125,9 +127,14 @@ func TestStyles(t *testing.T) {
 			t.Errorf("size %v is %v points", size, got)
 		}
 	}
-	for mono, p := range map[bool]Palette{true: Style{Mono: true}.Palette(), false: Style{}.Palette()} {
-		coloured := 0
-		for _, c := range []Colour{p.Ink, p.Soft, p.Faint, p.Hair, p.Lost, p.Band, p.Goal, p.Fact, p.Sent, p.Danger} {
+	for mono, theme := range map[bool]Theme{true: Style{Mono: true}.Theme(), false: Style{}.Theme()} {
+		coloured, all := 0, slices.Concat(theme.Series, theme.Values)
+		for _, field := range reflect.ValueOf(theme).Fields() {
+			if c, ok := reflect.TypeAssert[Colour](field); ok {
+				all = append(all, c)
+			}
+		}
+		for _, c := range all {
 			if r, g, b := c.Parts(); r != g || g != b {
 				coloured++
 			}
@@ -139,7 +146,7 @@ func TestStyles(t *testing.T) {
 			t.Errorf("mono %v: %d colours", mono, coloured)
 		}
 	}
-	if p := (Style{}).Palette(); p.Danger != RGB(0xfbe3e2) || p.Lost != RGB(0xc4161c) || p.Ink != RGB(0x1d2733) || p.Sent != RGB(0xdfebf8) {
+	if p := (Style{}).Theme(); p.Danger != RGB(0xfbe3e2) || p.Bad != RGB(0xc4161c) || p.Ink != RGB(0x1d2733) || p.Sent != RGB(0xdfebf8) {
 		t.Errorf("%x", p)
 	}
 }

@@ -48,7 +48,7 @@ func (l Layout) Heading(title string) (items []scene.Item, height float64) {
 			y += 1.25 * size
 			at := scene.Point{X: 0.5*l.Size + indent*float64(min(k, 1)), Y: y}
 			item.Shapes = append(item.Shapes,
-				scene.Text{String: line, At: at, Size: size, Bold: bold, Colour: l.Palette().Ink})
+				scene.Text{String: line, At: at, Size: size, Bold: bold, Colour: l.Theme().Ink})
 		}
 	}
 	return []scene.Item{item}, y + 0.35*l.Size
@@ -84,20 +84,12 @@ func (l Layout) Legend(entries []Entry) (items []scene.Item, height float64) {
 				y += scene.Leading * size
 			}
 			at := scene.Point{X: x + indent, Y: y + 0.32*size}
-			item.Shapes = append(item.Shapes, scene.Text{String: line, At: at, Size: size, Colour: l.Palette().Soft})
+			item.Shapes = append(item.Shapes, scene.Text{String: line, At: at, Size: size, Colour: l.Theme().Soft})
 		}
 		items = append(items, item)
 		x += width + 1.2*l.Size
 	}
 	return items, y + leading
-}
-
-// NoteColour returns the background of an author's note.
-func NoteColour(style scene.Style) scene.Colour {
-	if style.Mono {
-		return style.Palette().Band
-	}
-	return scene.RGB(0xfff6cc)
 }
 
 // NoteFrame returns the frame of an author's note: a box with a folded corner.
@@ -106,5 +98,5 @@ func NoteFrame(style scene.Style, b scene.Box) scene.Shape {
 	return scene.Polygon(
 		scene.Point{X: b.X0, Y: b.Y0}, scene.Point{X: b.X1 - fold, Y: b.Y0}, scene.Point{X: b.X1, Y: b.Y0 + fold},
 		scene.Point{X: b.X1, Y: b.Y1}, scene.Point{X: b.X0, Y: b.Y1},
-	).Filled(NoteColour(style)).Drawn(scene.Pen{Colour: style.Palette().Soft, Width: 0.5})
+	).Filled(style.Theme().Note).Drawn(scene.Pen{Colour: style.Theme().Soft, Width: 0.5})
 }

@@ -13,35 +13,18 @@ type Canvas struct {
 	Options
 	Face *scene.Typeface
 	Em   float64 // the font size
-	Colours
-	W        float64 // the width so far
-	numbered int     // the last number given to a step
-}
-
-// Colours is the palette.
-type Colours struct {
-	Ink, Soft, Rule, Band, Start, Chain, Bad scene.Colour
-	State, Danger, Remark, Mark, RemarkFrame scene.Colour
-	Result                                   scene.Colour // the ink of the conflict or the goal, on a fill of Danger
+	scene.Theme
+	Result   scene.Colour // the ink of the conflict or the goal, on a fill of Danger
+	W        float64      // the width so far
+	numbered int          // the last number given to a step
 }
 
 // NewCanvas returns an empty canvas.
 func NewCanvas(o Options) *Canvas {
-	c := &Canvas{Options: o, Face: scene.NewTypeface(o.Family), Em: o.FontSize(), W: o.Width}
-	rgb := scene.RGB
-	c.Colours = Colours{
-		Ink: rgb(0x111111), Soft: rgb(0x555555), Rule: rgb(0xa8a8a8), Band: rgb(0xf4f4f4), Start: rgb(0xebebeb),
-		Chain: rgb(0x14508c), Bad: rgb(0xb3201a), State: rgb(0xdde7f2), Danger: rgb(0xfde8e6),
-		Remark: rgb(0xfff6d6), RemarkFrame: rgb(0x8a6d00), Mark: rgb(0xffe066),
-	}
+	c := &Canvas{Options: o, Face: scene.NewTypeface(o.Family), Em: o.FontSize(), Theme: o.Theme(), W: o.Width}
 	c.Result = c.Bad
 	if o.Goal {
-		c.Result, c.Danger = rgb(0x14692e), rgb(0xe3f3e4)
-	}
-	if o.Mono {
-		c.Result = c.Ink
-		c.Chain, c.Bad, c.RemarkFrame = c.Ink, c.Ink, c.Ink
-		c.State, c.Danger, c.Remark, c.Mark = rgb(0xe0e0e0), scene.White, scene.White, rgb(0xc4c4c4)
+		c.Result, c.Danger = c.Good, c.Success
 	}
 	return c
 }

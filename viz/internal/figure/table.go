@@ -346,11 +346,6 @@ func (t *table) isMarked(tuple datalog.Fact) bool {
 	})
 }
 
-var (
-	valueColours = []uint32{0xcfe3f5, 0xfde2b8, 0xd5ecc9, 0xe6d5f0, 0xf6d0d8, 0xbfeee6, 0xf7f3a8, 0xdcdcdc}
-	valueGreys   = []uint32{0xe8e8e8, 0xcccccc}
-)
-
 // chooseColours gives each value one colour of its own in the whole table. If the colours run out, the
 // values in the fewest rows stay white, as does the mark of a tuple without values.
 func (t *table) chooseColours(rounds []int) {
@@ -374,12 +369,8 @@ func (t *table) chooseColours(rounds []int) {
 		}
 	}
 	slices.SortStableFunc(values, func(a, b string) int { return rows[b] - rows[a] })
-	palette := valueColours
-	if t.Mono {
-		palette = valueGreys
-	}
 	t.colours = map[string]scene.Colour{}
-	for i, value := range values[:min(len(values), len(palette))] {
-		t.colours[value] = scene.RGB(palette[i])
+	for i, value := range values[:min(len(values), len(t.Values))] {
+		t.colours[value] = t.Values[i]
 	}
 }
