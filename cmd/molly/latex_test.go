@@ -44,6 +44,44 @@ func TestFiguresInArticle(t *testing.T) {
 	checkArticle(t, document)
 }
 
+// The manual's example compiles, and its styles and its note reach that figure but not the next.
+func TestRestylingExample(t *testing.T) {
+	if _, err := exec.LookPath("pdflatex"); err != nil {
+		t.Skip(err)
+	}
+	manual, err := os.ReadFile("../../docs/figures.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	example := regexp.MustCompile("(?s)```latex\n% molly ([^\n]*)\n(.*?)```").FindSubmatch(manual)
+	if example == nil {
+		t.Fatal("the manual has no LaTeX example that begins with its command")
+	}
+	t.Chdir(t.TempDir())
+	var out bytes.Buffer
+	if run(words(string(example[1])), nil, &out, &out) != exitOK {
+		t.Fatalf("molly %s: %s", example[1], &out)
+	}
+	const showPages = `\showoutput\showboxdepth=99\showboxbreadth=9999 `
+	checkArticle(t, preamble+showPages+string(example[2])+`\clearpage\noindent\input{lost.tikz}`)
+	log, err := os.ReadFile("article.log")
+	if err != nil {
+		t.Fatal(err)
+	}
+	pages := bytes.Split(log, []byte("Completed box being shipped out"))[1:]
+	if len(pages) != 2 {
+		t.Fatalf("the article has %d pages, want 2", len(pages))
+	}
+	for change, output := range map[string]string{
+		"the orange line": "1 0.5 0 RG", "the orange dot": "1 0.5 0 rg", "the yellow fill": "0 0 0.3 0 k", "the note": `cmr/m/n/7 v`,
+	} {
+		restyled, plain := bytes.Contains(pages[0], []byte(output)), bytes.Contains(pages[1], []byte(output))
+		if !restyled || plain {
+			t.Errorf("%s is in the restyled figure: %v, and in the next: %v", change, restyled, plain)
+		}
+	}
+}
+
 // Each kind of table fits a column too.
 func TestTablesInArticle(t *testing.T) {
 	tier.Slow(t, "runs LaTeX")

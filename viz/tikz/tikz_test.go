@@ -129,29 +129,12 @@ func TestFirstLine(t *testing.T) {
 
 // In any document font, a text is at most as wide as planned. A narrower text is not stretched.
 func TestTextFits(t *testing.T) {
-	latex, err := exec.LookPath("pdflatex")
-	if err != nil {
-		t.Skip("no pdflatex here: how wide LaTeX sets texts is not tested")
-	}
-	folder := t.TempDir()
-	if err := os.WriteFile(filepath.Join(folder, "picture.tikz"), Write(picture("a")), 0o666); err != nil {
-		t.Fatal(err)
-	}
-	const document = `\documentclass{article}\usepackage{tikz}\begin{document}\input{picture.tikz}
-\setbox2\hbox{\mollytext{60bp}{\ttfamily many wide words}}\typeout{WIDE \the\wd2 \the\ht2}
+	out := typeset(t, string(Write(picture("a"))), `\input{picture.tikz}\mollyplan
+\setbox2\hbox{\mollyfit{60bp}{22}{\ttfamily many wide words}}\typeout{WIDE \the\wd2 \the\ht2}
 \setbox2\hbox{\ttfamily many wide words}\typeout{HIGH \the\ht2}
-\setbox2\hbox{\mollytext{60bp}{i}}\setbox3\hbox{i}\typeout{NARROW \the\wd2 \the\wd3}\end{document}`
-	if err := os.WriteFile(filepath.Join(folder, "document.tex"), []byte(document), 0o666); err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.Command(latex, "-interaction=nonstopmode", "-halt-on-error", "document.tex")
-	cmd.Dir = folder
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		t.Fatalf("%v\n%.2000s", err, out[max(0, len(out)-2000):])
-	}
+\setbox2\hbox{\mollyfit{60bp}{1}{i}}\setbox3\hbox{i}\typeout{NARROW \the\wd2 \the\wd3}`)
 	said := func(word string) (list []float64) {
-		line := regexp.MustCompile(word + ` (.*)`).FindString(string(out))
+		line := regexp.MustCompile(word + ` (.*)`).FindString(out)
 		for _, m := range regexp.MustCompile(`[\d.]+pt`).FindAllString(line, -1) {
 			x, err := strconv.ParseFloat(strings.TrimSuffix(m, "pt"), 64)
 			if err != nil {
