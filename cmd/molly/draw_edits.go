@@ -1,10 +1,7 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -13,7 +10,6 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/lazy"
-	"molly/internal/explain/story"
 	"molly/internal/front/flagvalue"
 	"molly/viz/scene"
 	"molly/viz/view"
@@ -84,16 +80,9 @@ func (f *editFlags) warnUnapplied(ctx context.Context, e *session, sc failure.Sc
 	if err != nil {
 		return err
 	}
-	stored, warnings := e.StoredLabels(ctx)
+	_, warnings := e.StoredLabels(ctx)
 	e.warnings = append(e.warnings, warnings...)
-	edits := f.Edits
-	edits.Labels = maps.Clone(f.Labels)
-	for _, name := range slices.Concat(f.Keep, f.Mark) { // the figure shows these under their stored labels
-		if s, _ := story.ParseSelector(name); stored.Labels[s.Relation] != "" {
-			edits.Labels[s.Relation] = cmp.Or(f.Labels[s.Relation], stored.Labels[s.Relation])
-		}
-	}
-	for _, text := range edits.Unapplied(x.Run, figure) {
+	for _, text := range f.Unapplied(x.Run, figure) {
 		e.warnings = append(e.warnings, dedalus.Warned("unused-flag", "--%s", text))
 	}
 	return nil

@@ -23,7 +23,7 @@ func joined(a, b *Scene, dx, dy float64) *Scene {
 	return &Scene{
 		Title: a.Title + " | " + b.Title, Face: a.Face, W: max(a.W, dx+b.W), H: max(a.H, dy+b.H),
 		Items: append(slices.Clip(a.Items), items...), Caption: slices.Concat(a.panelCaption(), b.panelCaption()),
-		Kinds: slices.Concat(a.Kinds, b.Kinds), Uncut: a.Uncut || b.Uncut,
+		Kinds: slices.Concat(a.Kinds, b.Kinds), Edits: slices.Concat(a.Edits, b.Edits), Uncut: a.Uncut || b.Uncut,
 	}
 }
 

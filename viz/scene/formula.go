@@ -9,6 +9,9 @@ const (
 	FirstFormula      = EndFormula + 1
 )
 
+// FirstTag and the characters after it have no width either. They trace an author's edits through the layout.
+const FirstTag rune = 0x108000
+
 // symbol draws a logical symbol that the fonts lack. It returns nil for any other character.
 func symbol(t Text, r Run) (shapes []Shape) {
 	for _, stroke := range glyph.Strokes([]rune(r.Text)[0]) {

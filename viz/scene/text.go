@@ -75,9 +75,13 @@ func (f *Typeface) Wrap(text string, size, width float64, lines int) []string {
 func (f *Typeface) fitting(text string, size, width float64) string {
 	space, part, used := 0, 0, 0.0
 	inFormula := false
+	first := strings.IndexFunc(text, func(r rune) bool { return r < FirstTag })
 	for i, r := range text {
+		if r >= FirstTag {
+			continue
+		}
 		used += f.advance(r, false) * size
-		if used > width && i > 0 {
+		if used > width && i > first {
 			switch {
 			case space > 0:
 				return text[:space]
@@ -92,7 +96,7 @@ func (f *Typeface) fitting(text string, size, width float64) string {
 		case inFormula:
 		case r == ' ':
 			space = i + 1
-		case strings.ContainsRune(",_-./(:@", r) && i > 0:
+		case strings.ContainsRune(",_-./(:@", r) && i > first:
 			part = i + 1
 		}
 	}

@@ -60,6 +60,7 @@ func splitAfter(text, separators string, inParentheses bool) (parts []string) {
 			parts, start, ended = append(parts, text[start:i]), i, false
 		}
 		switch {
+		case r >= FirstTag:
 		case r >= EndFormula:
 			inFormula = r != EndFormula
 		case inFormula:

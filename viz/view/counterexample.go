@@ -75,7 +75,7 @@ func selectors(names []string) (list []story.Selector) {
 
 func (s Subject) figureOptions(e *editor, style scene.Style, height float64) figure.Options {
 	o := figure.Options{Style: style, Height: height, Labels: e.labels, Order: e.Order, Number: e.Number, Rounds: e.Rounds}
-	o.Templates, o.Lines = e.templates, e.Lines
+	o.Templates, o.Tags, o.Lines = e.templates, e.tags, e.Lines
 	if s.Authored { // otherwise the figure itself states the violation and the faults
 		o.Title = s.title(e, s.Run)
 	}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"molly/dedalus/datalog"
@@ -17,6 +18,7 @@ import (
 	"molly/internal/explain/wording"
 	"molly/viz"
 	"molly/viz/internal/formula"
+	"molly/viz/internal/tag"
 	"molly/viz/scene"
 )
 
@@ -168,10 +170,11 @@ type editor struct {
 	Edits
 	words
 	formulas formula.Table
+	traced   tag.Table
 	run      *eval.Run // the source of the kept relations
 }
 
-// newEditor embeds the formulas of some edits, which may be nil.
+// newEditor embeds the formulas and the tags of some edits, which may be nil.
 func newEditor(edits *Edits, run *eval.Run) *editor {
 	e := &editor{run: run}
 	if edits == nil {
@@ -179,26 +182,43 @@ func newEditor(edits *Edits, run *eval.Run) *editor {
 	}
 	e.Edits, e.Notes = *edits, slices.Clone(edits.Notes)
 	e.labels, e.templates = map[string]string{}, map[string]wording.Template{}
+	e.tags = map[string]string{}
+	for _, s := range selectors(slices.Concat(edits.Keep, edits.Mark)) {
+		if _, isLabelled := edits.Labels[s.Relation]; !isLabelled {
+			e.tags[s.Relation] = e.traced.For(nameKey(s.Relation), s.Relation)
+		}
+	}
 	for _, name := range slices.Sorted(maps.Keys(edits.Labels)) {
 		e.program = run.Program()
 		t, _ := templateOf(e.program, name, edits.Labels[name]) // Edits.Check reports the error
 		if t == nil {
 			e.labels[name] = e.formulas.Embed(edits.Labels[name])
+			e.tags[name] = e.traced.For(nameKey(name), cmp.Or(edits.Labels[name], name))
 			continue
 		}
+		mark := e.traced.For(nameKey(name), strings.Join(t.Texts, "{}"))
 		for i, text := range t.Texts {
 			t.Texts[i] = e.formulas.Embed(text)
 		}
+		t.Texts[0] = mark + t.Texts[0]
 		e.templates[name] = *t
 	}
 	e.Lines = map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(edits.Lines)) {
-		e.Lines[name] = e.formulas.Embed(edits.Lines[name])
+		e.Lines[name] = e.sentence(lineKey(name), edits.Lines[name])
 	}
 	for i, n := range e.Notes {
-		e.Notes[i].Text = e.formulas.Embed(n.Text)
+		e.Notes[i].Text = e.sentence(n.key(), n.Text)
 	}
 	return e
+}
+
+// sentence embeds the formulas and the tag of a line or a note. An empty line must stay empty, which removes it.
+func (e *editor) sentence(key, text string) string {
+	if text == "" {
+		return ""
+	}
+	return e.traced.For(key, text) + e.formulas.Embed(text)
 }
 
 // templateOf parses a label. It returns nil unless the label is a template for a relation.
@@ -282,8 +302,8 @@ func (e *editor) edit(t viz.Trace) viz.Trace {
 	return t
 }
 
-// finished resolves the formulas of a picture, and records its kind.
+// finished resolves the tags and the formulas of a picture, and records its kind.
 func (e *editor) finished(picture *scene.Scene, kind scene.Kind) *scene.Scene {
 	picture.Kinds = []scene.Kind{kind}
-	return e.formulas.Resolve(picture)
+	return e.formulas.Resolve(e.traced.Resolve(picture))
 }

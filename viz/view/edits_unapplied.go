@@ -1,44 +1,26 @@
 package view
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/internal/explain/story"
-	"molly/viz/internal/formula"
 	"molly/viz/scene"
 )
+
+// These are the keys of edits in [scene.Scene.Edits].
+func nameKey(name string) string { return "name " + name }
+func lineKey(name string) string { return "line " + name }
+func (n Note) key() string       { return fmt.Sprintf("note %s@%d=%s", n.Node, n.Time, n.Text) }
 
 // Unapplied explains each kept relation, label and note that a figure of a run does not show. Each
 // explanation begins with the name of the option.
 func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
-	visible := visibleText(figure)
-	shows := func(label string) bool { // a line may break anywhere in it
-		var pattern []string
-		for _, r := range strings.Join(strings.Fields(formula.Plain(label)), "") {
-			pattern = append(pattern, regexp.QuoteMeta(string(r)))
-		}
-		const edge = `[^\pL\d_]`
-		found, _ := regexp.MatchString(edge+strings.Join(pattern, `[\s\x{a0}]*`)+edge, visible)
-		return found
-	}
-	showsName := func(name string) bool {
-		t, _ := templateOf(run.Program(), name, e.Labels[name])
-		if t == nil {
-			return shows(cmp.Or(e.Labels[name], name))
-		}
-		tight := func(text string) string { return strings.Join(strings.Fields(text), "") }
-		return !slices.ContainsFunc(t.Texts, func(text string) bool {
-			return !strings.Contains(tight(visible), tight(formula.Plain(text)))
-		})
-	}
+	shows := func(key string) bool { return slices.Contains(figure.Edits, key) }
 	ofSteps := slices.ContainsFunc(figure.Kinds, func(k scene.Kind) bool {
 		return !k.IsLamport() && k != scene.RuleGoalGraph && k != scene.TupleGraph
 	})
@@ -53,7 +35,7 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 			case option == "hide":
 			case qualified && !happens(run, s):
 				problem = "the run has no such message or change; a message belongs to the round in which it is sent"
-			case !showsName(s.Relation):
+			case !shows(nameKey(s.Relation)):
 				problem = whyNotKept(run, s.Relation, figure)
 			}
 			if problem != "" {
@@ -62,17 +44,17 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.Labels)) {
-		if !showsName(name) {
+		if !shows(nameKey(name)) {
 			list = append(list, fmt.Sprintf("rename %s: the figure does not show %[1]s", name))
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.Lines)) {
-		if text := e.Lines[name]; !ofSteps || (text != "" && name != "columns" && !shows(text)) {
+		if text := e.Lines[name]; !ofSteps || (text != "" && name != "columns" && !shows(lineKey(name))) {
 			list = append(list, fmt.Sprintf("line %s: the figure has no such line", name))
 		}
 	}
 	for _, n := range e.Notes {
-		if !shows(n.Text) {
+		if !shows(n.key()) {
 			const hint = "--style lamport --times all shows every round"
 			list = append(list, fmt.Sprintf("note %s@%d: the figure does not show that round; %s", n.Node, n.Time, hint))
 		}
@@ -85,19 +67,6 @@ func happens(run *eval.Run, s story.Selector) bool {
 	whole, _ := story.Whole(context.Background(), run) // it fails only if the context ends
 	return len(whole.Named(s)) > 0 ||
 		slices.ContainsFunc(whole.All(), func(step *story.Step) bool { return s.Matches(run.Program(), step) })
-}
-
-// visibleText returns the text of a figure and its caption, without its heading and legend.
-func visibleText(figure *scene.Scene) string {
-	var b strings.Builder
-	for _, it := range figure.Items {
-		for _, shape := range it.Shapes {
-			if text, ok := shape.(scene.Text); ok && it.Class != "title" && it.Class != "key" {
-				b.WriteString("\n" + text.String)
-			}
-		}
-	}
-	return b.String() + "\n" + figure.Caption.String() + "\n"
 }
 
 func whyNotKept(run *eval.Run, name string, figure *scene.Scene) string {

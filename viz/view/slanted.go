@@ -47,7 +47,7 @@ func (s Subject) slanted(ctx context.Context, o lamport.Options) (*scene.Scene, 
 
 // selectedTrace returns the trace of some steps, up to the violation.
 func (s Subject) selectedTrace(e *editor, told *story.Story, steps []*story.Step, o lamport.Options, all bool) viz.Trace {
-	labeler := wording.Labeler{Story: told, Labels: e.labels, Templates: e.templates, Neutral: o.Neutral}
+	labeler := wording.Labeler{Story: told, Labels: e.labels, Tags: e.tags, Templates: e.templates, Neutral: o.Neutral}
 	if s.Show != nil { // the author chooses the boxes
 		steps = slices.DeleteFunc(steps, func(step *story.Step) bool { return step.Refusal().Lasting })
 	}

@@ -15,6 +15,7 @@ import (
 type words struct {
 	program   *datalog.Program // nil without labels
 	labels    map[string]string
+	tags      map[string]string           // follow the names or their labels
 	templates map[string]wording.Template // by relation
 	terse     bool                        // omit empty parentheses, and the quotes around plain words
 }
@@ -25,7 +26,7 @@ func (w words) tersely() words {
 }
 
 // name returns the label of a node or a relation.
-func (w words) name(name string) string { return cmp.Or(w.labels[name], name) }
+func (w words) name(name string) string { return cmp.Or(w.labels[name], name) + w.tags[name] }
 
 var plainWord = lazy.Regexp(`^(\pL[\pL\d_]*|[⊥⊤])$`)
 

@@ -83,7 +83,8 @@ func (w words) labelled(f failure.Fault) failure.Fault {
 		return f.Rename(w.name)
 	}
 	tuple, chooser, sender := f.Node, "", ""
-	for node, label := range w.labels {
+	for node := range w.labels {
+		label := w.name(node)
 		for _, prefix := range []func(node, tuple string) string{failure.ChoiceName, failure.HandlingName} {
 			if rest, found := strings.CutPrefix(tuple, prefix(node, "")); found {
 				tuple, chooser = rest, prefix(label, "")
@@ -100,8 +101,8 @@ func (w words) labelled(f failure.Fault) failure.Fault {
 // unquoted undoes the quotes that package failure puts around a label, as around any unusual name of a node.
 func (w words) unquoted(description string) string {
 	var pairs []string
-	for _, label := range w.labels {
-		pairs = append(pairs, strconv.Quote(label), label)
+	for name := range w.tags {
+		pairs = append(pairs, strconv.Quote(w.name(name)), w.name(name))
 	}
 	if pairs == nil {
 		return description

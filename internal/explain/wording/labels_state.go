@@ -107,7 +107,7 @@ func (w Labeler) needsOld(s *story.Step) bool {
 		return true
 	}
 	w.Key = &Key{} // the names must not displace the old values
-	isShort := len([]rune(w.replacement(*s.Change().Old, s.Tuple))) <= longestReplacement
+	isShort := len(slices.DeleteFunc([]rune(w.replacement(*s.Change().Old, s.Tuple)), isInvisible)) <= longestReplacement
 	return !w.Charted && (w.IsMarked(s) || s.Conflict || isShort)
 }
 

@@ -31,39 +31,25 @@ func (t *Table) Embed(label string) string {
 	return b.String()
 }
 
-// Plain returns a label as the formats other than TikZ show it.
-func Plain(label string) string { return unmarked(new(Table).Embed(label)) }
-
 // Resolve removes the marks from a scene and sets Text.Formulas.
 func (t *Table) Resolve(s *scene.Scene) *scene.Scene {
 	if len(t.sources) == 0 {
 		return s
 	}
-	s.Title = unmarked(s.Title)
 	for i, sentence := range s.Caption {
-		if plain := unmarked(sentence.Text); plain != sentence.Text {
-			s.Caption[i].Text, s.Caption[i].Formulas = plain, t.typeset(sentence.Text)
+		if unmarked(sentence.Text) != sentence.Text {
+			s.Caption[i].Formulas = t.typeset(sentence.Text)
 		}
 	}
-	for i := range s.Items {
-		it := &s.Items[i]
-		it.Title = unmarked(it.Title)
-		for k := range it.Data {
-			it.Data[k].Value = unmarked(it.Data[k].Value)
-		}
-		if it.Node != nil {
-			it.Node.Label = unmarked(it.Node.Label)
-		}
-		if it.Edge != nil {
-			it.Edge.Label = unmarked(it.Edge.Label)
-		}
+	for _, it := range s.Items {
 		for k, shape := range it.Shapes {
 			if text, ok := shape.(scene.Text); ok && unmarked(text.String) != text.String {
-				text.String, text.Formulas = unmarked(text.String), t.typeset(text.String)
+				text.Formulas = t.typeset(text.String)
 				it.Shapes[k] = text
 			}
 		}
 	}
+	s.Rewrite(unmarked)
 	return s
 }
 
