@@ -48,7 +48,7 @@ func nameOf(it scene.Item) string {
 	switch {
 	case it.Class == "life", it.Class == "lane":
 		return "life-" + data["node"]
-	case kind == "node":
+	case kind == "node" && data["node"] != "":
 		return "head-" + data["node"]
 	case kind == "time" && data["time"] != "":
 		return "round-" + data["time"]
