@@ -19,7 +19,8 @@ type names map[string]int
 
 // unique returns a name, with a number from 2 on if it is taken.
 func (n names) unique(name string) string {
-	if n[name]++; n[name] > 1 {
+	n[name]++
+	if n[name] > 1 {
 		return n.unique(fmt.Sprint(name, "-", n[name]))
 	}
 	return name
