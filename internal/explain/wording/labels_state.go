@@ -111,8 +111,8 @@ func (w Labeler) needsOld(s *story.Step) bool {
 		return true
 	}
 	w.Key = &Key{} // the names must not displace the old values
-	isShort := len([]rune(w.replacement(*s.Change().Old, s.Tuple))) <= longestReplacement
-	return w.SkipsOld(s) || !w.Charted && (w.IsMarked(s) || s.Conflict || isShort)
+	isShort := len(slices.DeleteFunc([]rune(w.replacement(*s.Change().Old, s.Tuple)), isInvisible)) <= longestReplacement
+	return w.SkipsOld(s) || (!w.Charted && (w.IsMarked(s) || s.Conflict || isShort))
 }
 
 // Stored writes a stored tuple of a node. That of a keyed relation reads "name(key): values".

@@ -225,7 +225,7 @@ func (w Labeler) PanelGoal(drawn []*story.Panel) string {
 		}
 	}
 	or := w.Word(", or ", " ∨ ")
-	if nodes = slices.Compact(nodes); len(nodes) == 1 && isLocated && !w.Neutral {
+	if len(slices.Compact(nodes)) == 1 && isLocated && !w.Neutral {
 		return w.attacking("Goal" + names + w.at(nodes[0]) + ": " + strings.Join(unlocated, or))
 	}
 	if texts == nil {
