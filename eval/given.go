@@ -103,13 +103,19 @@ func (m *machine) receiveFacts() {
 }
 
 func (m *machine) receiveInputs() {
-	for _, in := range m.inputs[m.now] {
-		lit := m.net.Occurs(in.occurrence)
-		if !m.program.HoldsWhileDown(datalog.RelID(in.relation)) {
-			lit = m.circuit.And(lit, m.isUp(in.tuple[0]))
+	for i := range m.inputs[m.now] {
+		if in := &m.inputs[m.now][i]; !m.postpone(in) {
+			m.giveInput(in)
 		}
-		m.give(in.givenFact, lit)
 	}
+}
+
+func (m *machine) giveInput(in *inputFact) {
+	lit := m.net.Occurs(in.occurrence)
+	if !m.program.HoldsWhileDown(datalog.RelID(in.relation)) {
+		lit = m.circuit.And(lit, m.isUp(in.tuple[0]))
+	}
+	m.give(in.givenFact, lit)
 }
 
 // The ticks of a round cover some base facts. Each further one costs factTicks, which includes its indexes.

@@ -38,6 +38,7 @@ type Lineage struct {
 	lost           []lostRecord
 	overflows      []Overflow
 	exchanges      [][]circuit.Lit // by node: see Exchanges
+	postponed      []*queueInputs  // by relation; nil unless some inputs of queues are omitted
 }
 
 type table struct {
@@ -313,8 +314,8 @@ func (l *Lineage) Silent() []string {
 	return silent
 }
 
-// Skips reports whether Options.SkipObservers skipped a relation at a time, so that its emptiness
-// there means nothing.
+// Skips reports whether Options.SkipObservers or BuildOptions.Project skipped tuples of a relation at a time, so
+// that their absence there means nothing.
 func (l *Lineage) Skips(r datalog.RelID, time int) bool {
-	return l.options.SkipObservers && time < l.eot && l.endOnly[r]
+	return (l.options.SkipObservers && time < l.eot && l.endOnly[r]) || l.isPostponed(int(r))
 }

@@ -39,7 +39,8 @@ var ErrUnlisted = errors.New("the program has only the inputs of one scenario: c
 
 // BuildOptions configure [Evaluator.Build].
 type BuildOptions struct {
-	// Project merges facts that differ only in columns that a rule ignores before joining them.
+	// Project merges facts that differ only in columns that a rule ignores before joining them. It also omits
+	// the inputs of a queue that name no waiting message.
 	Project bool
 	// SweepAbove postpones SAT sweeping until a round has more rule firings than this.
 	SweepAbove int
@@ -61,6 +62,9 @@ func (e *Evaluator) Build(ctx context.Context, spec failure.Spec, o BuildOptions
 	m := newMachine(ctx, e, spec.EOT, c)
 	network := circuit.NewNetwork(c, spec)
 	m.net, m.build = network, o
+	if o.Project {
+		m.postponeQueueInputs()
+	}
 	m.outages = spec.Restarts > 0
 	m.useAsync(spec)
 	if e.options.SATSweep.Ask != nil {

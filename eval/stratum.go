@@ -36,6 +36,7 @@ func (m *machine) closeStratum(number int) {
 	}
 	m.reduceStratum(s)
 	m.satSweepStratum(number)
+	m.giveQueueInputs(s)
 	m.inspectOverflows()
 }
 

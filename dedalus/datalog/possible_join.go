@@ -18,6 +18,8 @@ type joinStep struct {
 	free  []int // the columns that bind a variable
 	// repeated lists the columns with a variable that an earlier column of the atom binds.
 	repeated []int
+	// projects means that rows which differ only under wildcards give the same firings, so one stands for all.
+	projects bool
 }
 
 // newPlan tests each premise as soon as possible, and otherwise joins the atom with the fewest
@@ -37,6 +39,7 @@ func newPlan(r *Rule) *plan {
 		left = append(left, l)
 	}
 	bound := make(boundVariables, p.variables)
+	sums := slices.ContainsFunc(r.Head.Args, func(a HeadTerm) bool { return a.Aggregate == Sum }) // each firing counts
 	for len(left) > 0 {
 		best := 0
 		for i := range left {
@@ -44,7 +47,9 @@ func newPlan(r *Rule) *plan {
 				best = i
 			}
 		}
-		p.steps = append(p.steps, bound.take(left[best]))
+		s := bound.take(left[best])
+		s.projects = !sums && s.repeated == nil && len(s.known)+len(s.free) < len(s.Atom.Args)
+		p.steps = append(p.steps, s)
 		left = slices.Delete(left, best, best+1)
 	}
 	return p
@@ -164,6 +169,11 @@ func (j *joining) from(step int, sure bool) {
 	switch {
 	case !defined:
 	case s.Kind == Positive:
+		if s.projects && len(rows) > 1 {
+			distinct := table.distinct(rows, s.free)
+			j.possibilities.work += len(rows) - len(distinct)
+			rows = distinct
+		}
 		for _, i := range rows {
 			if j.bind(s, table.rows[i]) {
 				j.from(step+1, sure && table.sure[i])

@@ -56,6 +56,24 @@ func (t *tupleTable) add(tuple []Value, sure bool) bool {
 	return true
 }
 
+// distinct returns one of the rows for each combination of values in some columns: a sure one, if there is any.
+func (t *tupleTable) distinct(rows, columns []int) (list []int) {
+	positions := map[string]int{}
+	var key []byte
+	for _, row := range rows {
+		key = key[:0]
+		for _, column := range columns {
+			key = t.values.key(key, t.rows[row][column:column+1])
+		}
+		if i, known := positions[string(key)]; !known {
+			positions[string(key)], list = len(list), append(list, row)
+		} else if t.sure[row] {
+			list[i] = row
+		}
+	}
+	return list
+}
+
 // matching returns the rows that have the given values in some columns.
 func (t *tupleTable) matching(columns []int, values []Value) []int {
 	if len(t.rows) == 0 {

@@ -1,6 +1,7 @@
 package datalog_test
 
 import (
+	"fmt"
 	"testing"
 
 	"molly/dedalus"
@@ -87,5 +88,29 @@ func TestRecursionIsListedCheaply(t *testing.T) {
 				t.Errorf("%s %s: %d inputs, want %d", rule, reader, got, want)
 			}
 		}
+	}
+}
+
+// A queue asks for each message whether an earlier relation has any. That must not take quadratic work.
+func TestWildcardsAreListedInLinearWork(t *testing.T) {
+	work := func(messages int) (total meter.Work) {
+		p, found := dedalus.ParseString("queue.ded", fmt.Sprintf(`// molly: eot=3 eff=3 nodes=a,b
+			queue first, second; n("a", 1)@1; n(N, K + 1) :- n(N, K), K < 20;
+			first("b", J, K)@async, second("b", J, K)@async :- n("a", J), n("a", K), J * 20 <= %d;
+			never(N) :- first(N, 0, _), second(N, 0, _);`, messages))
+		if p == nil {
+			t.Fatal(found.Errors())
+		}
+		s, err := p.UnlistedSetting(dedalus.Settings{})
+		if err == nil {
+			_, err = p.Datalog().WithChoices(meter.Counting(t.Context(), &total), s.Nodes, s.Spec)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		return total
+	}
+	if few, many := work(100), work(400); few == 0 || many > 5*few {
+		t.Errorf("four times the messages take %d instead of %d work", many, few)
 	}
 }

@@ -26,10 +26,11 @@ func newSampler(spec failure.Spec, nodes []string) *sampler {
 	return s
 }
 
-// isFree reports whether f is an input that any scenario can have, whatever else it has. A program can list
-// a hundred times more of them than its circuit reads, so each is drawn only once it has a variable.
+// isFree reports whether f is an input or a fault of a single message that any scenario can have, whatever else it
+// has. A program can list a hundred times more of them than its circuit reads, so each is drawn only once it has a variable.
 func (s *sampler) isFree(f failure.Fault) bool {
-	if f.Kind != failure.Input || s.spec.Allows(f, s.nodes) != nil {
+	uncounted := f.Kind == failure.Input || (f.Kind.OfMessage() && s.spec.MaxFaults == 0)
+	if !uncounted || s.spec.Allows(f, s.nodes) != nil {
 		return false
 	}
 	return len(s.spec.Inputs.List()[s.spec.Inputs.Index(f)].Times) <= s.spec.Inputs.Most(f)
