@@ -132,6 +132,8 @@ type Event struct {
 	DiagramNodes int
 	// SafeUntil is as in [Partial].
 	SafeUntil int
+	// Ahead estimates the work of the rounds that the symbolic search of the strategy Auto has yet to evaluate.
+	Ahead int64
 }
 
 // EventKind is the type of an Event.

@@ -19,9 +19,10 @@ const (
 	// IC3 starts earlier if the remaining rounds are expected to take more than longSearch. Otherwise a size
 	// limit could end the search before that, as in TestAProofDecidesACellAtASizeLimit of package sweep.
 	longSearch = meter.Second
-	// The proof may do proofAllowance work, plus one part in proofShare of the symbolic search's expected work.
-	// That of elr needs about 7. It loses on agreement/raft with four terms and 22 rounds, where it gets 11
-	// beside the 21 of the symbolic search.
+	// IC3 shows no progress until it ends, so its only prospect is a long symbolic search. It may do one part in
+	// prospectShare of that search's expected work, which bounds the loss if it fails. zab_sync needs 1.3.
+	prospectShare = 8
+	// Past a size limit, it may do twice proofAllowance, plus two parts in proofShare of that work.
 	proofAllowance = 7 * meter.Second
 	proofShare     = 6
 	// proofLead is how far the proof, which has the second core, may be ahead of its turns.
@@ -88,8 +89,8 @@ func (w *World) race(ctx context.Context, o Options) (v *Verdict, err error) {
 	r.off = switches.Of(ctx)
 	if o.raceAlways {
 		_, _ = w.Free(ctx) // decide reports the error
-		r.turn = 100
-		r.admitRivals(ctx, 1<<50)
+		r.turn, r.expected = 100, 1<<50
+		r.admitRivals(ctx, r.expected)
 	}
 	o.Progress = r.observe
 	symbolic := func(ctx context.Context) (decisive bool) {
@@ -140,7 +141,7 @@ func (r *race) observe(e Event) {
 	}
 	r.safeUntil = max(r.safeUntil, e.SafeUntil)
 	if r.options.Progress != nil {
-		e.SafeUntil = r.safeUntil
+		e.SafeUntil, e.Ahead = r.safeUntil, r.ahead
 		r.options.Progress(e)
 	}
 }
@@ -190,9 +191,9 @@ func (r *race) enumerationTurn() meter.Work {
 }
 
 func (r *race) proofTurn() meter.Work {
-	allowance := proofAllowance + r.expected/proofShare
+	allowance := r.expected / prospectShare
 	if r.ended { // at a size limit, so even a proof with a long preparation is worth trying
-		allowance *= 2
+		allowance = 2 * (proofAllowance + r.expected/proofShare)
 	}
 	switch {
 	case r.enumeration == searching:

@@ -25,6 +25,7 @@ const (
 	partialPart  = 8  // a clearer counterexample, a scope without never, or the coverage of a pass
 
 	warningsPart = 5
+	besidePart   = 10 // of the expected work under given bounds instead; see [scheduler.runsHaveProspect]
 	// One part is for the search with one more node, and another for the work that the searches do beyond
 	// their limits, because they charge in installments.
 	sparePart = 40

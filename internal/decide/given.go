@@ -70,6 +70,9 @@ func searchGiven(turns context.Context, problem *setup, known *findings, status 
 		if e.Kind == verify.Answered || e.Kind == verify.Confirmed {
 			minimizing.Store(true)
 		}
+		if e.Kind == verify.Grounding {
+			known.ahead = e.Ahead
+		}
 		if problem.Options.Progress != nil {
 			problem.Options.Progress(e)
 		}
