@@ -60,7 +60,7 @@ func ReadCertificate(name string) (*certify.Certificate, error) {
 // CheckCertificate checks a certificate against a program, using only the reference evaluator and a
 // proof checker. If lrat is not nil, it receives the proof of a certified program in LRAT format.
 // It returns a *certify.InvalidError if the certificate is invalid, or valid only under the semantics
-// of an earlier release.
+// of an earlier release. A certificate for selected invariants is valid only for a program with that selection.
 func CheckCertificate(ctx context.Context, p *Program, c *certify.Certificate, lrat io.Writer) error {
 	read, err := legacy.CheckCertificate(ctx, p.Program, c, lrat)
 	if err == nil && read.Outdated() {

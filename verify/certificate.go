@@ -10,6 +10,7 @@ import (
 	"molly/dedalus/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/hazard/solver"
 	"molly/internal/proof/trusted/certify"
 )
 
@@ -32,17 +33,39 @@ func (w *World) Certificate(
 	return certificate(ctx, p, w.options, v, w.space)
 }
 
+type certificateStatusKey struct{}
+
+// WithCertificateStatus returns a context under which the creation of a certificate describes each of its steps
+// to report, for a progress display.
+func WithCertificateStatus(ctx context.Context, report func(status string)) context.Context {
+	return context.WithValue(ctx, certificateStatusKey{}, report)
+}
+
+func certificateStatus(ctx context.Context) func(string) {
+	if report, isSet := ctx.Value(certificateStatusKey{}).(func(string)); isSet {
+		return report
+	}
+	return func(string) {}
+}
+
+// lemmasPerReport is the number of lemmas between two reports of progress.
+const lemmasPerReport = 64
+
 // certificate implements [Certificate]. If space is nil, a proof evaluates p symbolically itself.
 func certificate(
 	ctx context.Context, p *dedalus.Program, o Options, v *Verdict, space *eval.Space,
 ) (*certify.Certificate, error) {
+	var selected []string
 	if len(p.Selected()) > 0 {
-		return nil, errors.New("a certificate cannot cover a selection of invariants")
+		if claims := p.Datalog().Claims(); len(claims) > 0 {
+			return nil, fmt.Errorf("a certificate cannot cover the selected claim %q", claims[0].Name)
+		}
+		selected = certify.InvariantNames(p.Datalog())
 	}
 	_, constants := certify.Constants(p)
 	c := &certify.Certificate{
 		Program: certify.Identity(p), Constants: constants, Nodes: v.Nodes, Spec: v.Spec, Outcomes: certify.AllOutcomes,
-		Invariant: certify.InvariantOf(p.Datalog()), Verdict: string(v.Kind),
+		Selected: selected, Invariant: certify.InvariantOf(p.Datalog()), Verdict: string(v.Kind),
 		// A `never` invariant applies to every execution, so it is not marked as vacuous.
 		Vacuous: !v.Owed.FailureFree && p.Datalog().Never == datalog.NoRelation,
 	}
@@ -76,6 +99,7 @@ func certificate(
 		slices.Sort(c.Violated)
 	case Certified:
 		o.Spec, o.Nodes = v.Spec, v.Nodes
+		certificateStatus(ctx)("evaluating the spec")
 		if space, err = guide(ctx, bound, o, space); err == nil {
 			err = prove(ctx, bound, o, space, c)
 		}
@@ -92,13 +116,10 @@ func certificate(
 func prove(
 	ctx context.Context, p *datalog.Program, o Options, guide *eval.Space, c *certify.Certificate,
 ) error {
+	report := certificateStatus(ctx)
+	report("encoding the spec")
 	plain, err := certify.AskPruned(ctx, p, &c.Question, func(f *certify.Fact) bool {
-		if guide == nil || int(f.Relation) >= len(guide.Program().Relations) || guide.Skips(f.Relation, f.Time) {
-			return false
-		}
-		// The direct encoding derives these from a delay, whereas the evaluator applies the delay itself.
-		purpose := guide.Program().Relations[f.Relation].Purpose
-		if purpose == datalog.LoseHelper || purpose == datalog.ArriveHelper || purpose == datalog.HoldHelper {
+		if guide == nil || !tracks(guide, f) {
 			return false
 		}
 		_, possible := guide.Find(f.Relation, f.Time, f.Args)
@@ -108,13 +129,22 @@ func prove(
 		return err
 	}
 	c.Impossible = plain.Impossible
-	lemmas := lemmas(guide, plain)
+	steps := solver.Guide{Lemmas: lemmas(guide, plain), Constraints: constraintsOf(plain)}
+	steps.Progress = func(done int) {
+		if done == len(steps.Lemmas) {
+			report("refuting the violations")
+		} else if done%lemmasPerReport == 1 {
+			report(fmt.Sprintf("lemma %d of %d", done, len(steps.Lemmas)))
+		}
+	}
+	report("refuting the violations")
 	for {
-		model, proof, err := o.Solver.Prove(ctx, plain.Variables, plain.Clauses, lemmas)
+		model, proof, err := o.Solver.Prove(ctx, plain.Variables, plain.Clauses, steps)
 		if err != nil {
 			return err
 		}
 		if model == nil {
+			report("checking the proof")
 			c.CNF, c.Proof = plain.DIMACS(), proof.Steps
 			if guide != nil { // a small proof is checked quickly without hints
 				c.Hints = proof.Hints

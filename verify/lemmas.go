@@ -15,7 +15,7 @@ import (
 // lemmas translates the constants, equivalences and mutual exclusions that symbolic evaluation found
 // into clauses over a certificate's facts, in evaluation order. They guide the solver, which must
 // prove each one, so the certificate does not depend on them being right.
-func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
+func lemmas(space *eval.Space, plain *certify.Plain) (list [][]solver.Literal) {
 	if space == nil {
 		return nil
 	}
@@ -33,24 +33,19 @@ func lemmas(space *eval.Space, plain *certify.Plain) (list []solver.Lemma) {
 		sign int
 	}
 	known := map[circuit.Lit]signed{} // the latest fact with each function
-	ends, time := roundEnds(plain, space.Spec.EOT), 0
 	add := func(clause ...signed) {
-		lemma := solver.Lemma{After: ends[time]}
+		var lemma []solver.Literal
 		for _, f := range clause {
-			lemma.Clause = append(lemma.Clause, solver.Literal(f.sign*f.Literal))
-			for _, s := range f.Supports {
-				lemma.Focus = append(lemma.Focus, solver.Literal(s.Literal))
-			}
+			lemma = append(lemma, solver.Literal(f.sign*f.Literal))
 		}
 		list = append(list, lemma)
 	}
 	carried := readLater(plain.Facts)
 	for _, f := range inEvaluationOrder(space, plain.Facts) {
-		time = f.Time
 		l := circuit.False
 		if id, possible := space.Find(f.Relation, f.Time, f.Args); possible {
 			l = space.Lit(id)
-		} else if space.Skips(f.Relation, f.Time) {
+		} else if !tracks(space, f) {
 			continue
 		}
 		if f.Relation == space.Program().Never { // each refutation helps with the next round's
@@ -103,24 +98,24 @@ func readLater(facts []*certify.Fact) map[*certify.Fact]bool {
 	return read
 }
 
-// roundEnds returns, for each time t, the index of the first clause that mentions a fact after t.
-func roundEnds(plain *certify.Plain, eot int) []int {
-	times := make([]int, plain.Variables+1)
-	for _, f := range plain.Facts {
-		times[f.Literal] = f.Time
+// tracks reports whether an evaluation has every possible tuple of a fact's relation and time.
+func tracks(space *eval.Space, f *certify.Fact) bool {
+	relations := space.Program().Relations
+	if int(f.Relation) >= len(relations) || space.Skips(f.Relation, f.Time) {
+		return false
 	}
-	var ends []int
-	for i, clause := range plain.Clauses {
-		for _, l := range clause {
-			for len(ends) < times[max(l, -l)] {
-				ends = append(ends, i)
-			}
-		}
+	// The direct encoding derives these from a delay, whereas the evaluator applies the delay itself.
+	purpose := relations[f.Relation].Purpose
+	return purpose != datalog.LoseHelper && purpose != datalog.ArriveHelper && purpose != datalog.HoldHelper
+}
+
+// constraintsOf returns the number of clauses before the first that mentions a fact. They limit the faults.
+func constraintsOf(plain *certify.Plain) int {
+	isFact := func(l int) bool {
+		index := max(l, -l) - 1 - len(plain.Faults)
+		return 0 <= index && index < len(plain.Facts)
 	}
-	for len(ends) <= eot {
-		ends = append(ends, len(plain.Clauses))
-	}
-	return ends
+	return max(0, slices.IndexFunc(plain.Clauses, func(c []int) bool { return slices.ContainsFunc(c, isFact) }))
 }
 
 // inEvaluationOrder sorts facts by time and stratum. It omits those of the rules that stand for an

@@ -13,6 +13,7 @@ import (
 	"molly/internal/front/terminal"
 	"molly/internal/output/text"
 	"molly/internal/output/wire"
+	"molly/internal/proof/trusted/certify"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -22,6 +23,8 @@ type certificate struct {
 	file    string // "" if the flag is not set
 	bytes   int
 	partial bool // it has only the never invariants
+	// selected has the invariants of a bounded certificate that --invariant has restricted.
+	selected []string
 	// further has the proofs by which the result covers late messages. The file lacks them.
 	further []prove.NetworkProof
 	err     error // why no certificate was written
@@ -67,7 +70,8 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 	}
 	p := terminal.NewProgress(e.Stderr, 0)
 	p.Say("generating the certificate")
-	made, err := e.Certify(ctx, r.Verdict)
+	say := func(status string) { p.Say("generating the certificate; " + status) }
+	made, err := e.Certify(verify.WithCertificateStatus(ctx, say), r.Verdict)
 	p.End()
 	if isError[*verify.InternalError](err) {
 		return err
@@ -75,6 +79,9 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 	c.err = err
 	if err == nil {
 		c.save(made.Bytes())
+		if made.Verdict == certify.Certified {
+			c.selected = made.Selected
+		}
 	}
 	return nil
 }
@@ -133,6 +140,9 @@ func (c *certificate) print(t *tool, subject text.Subject) error {
 	if c.err == nil && c.partial {
 		fmt.Fprintln(&t.Out, "It covers only the never invariants.")
 	}
+	if c.err == nil && c.selected != nil {
+		fmt.Fprintln(&t.Out, "It covers only the selected invariants.")
+	}
 	if c.err == nil && c.further != nil {
 		network := "--async"
 		if c.further[0].Spec.Reliable {
@@ -143,12 +153,10 @@ func (c *certificate) print(t *tool, subject text.Subject) error {
 	return err
 }
 
-// checkInvariants rejects --certificate together with --invariant, because a bounded certificate
-// does not name its invariants.
-func (c *certificate) checkInvariants(s sources) error {
-	if c.file != "" && len(s.invariants) > 0 {
-		return usageError("--certificate cannot be combined with --invariant: a certificate of verify " +
-			"covers all invariants; molly prove accepts both flags")
+// checkClaims rejects a certificate for a selected claim.
+func (c *certificate) checkClaims(e *session) error {
+	if claims := e.Datalog().Claims(); c.file != "" && len(e.Program.Selected()) > 0 && len(claims) > 0 {
+		return usageError("--certificate covers no sometimes claim: remove --invariant %s", quote(claims[0].Name))
 	}
 	return nil
 }

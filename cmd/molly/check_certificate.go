@@ -215,6 +215,13 @@ func (t *tool) checkBounded(ctx context.Context, k *certificateCheck, program *m
 	t.warnOfMeanings(read)
 	c.Spec = read.Spec
 	p := read.Program.Datalog()
+	var omitted []string
+	if c.Verdict == certify.Certified { // a violation of one invariant is a violation of the spec
+		omitted = c.Omitted(program.Datalog())
+	}
+	if omitted != nil {
+		t.Complain("warning: the certificate covers only some invariants of " + program.Name())
+	}
 	cnf, lrat := text.File{Name: k.cnf, Bytes: len(c.CNF)}, text.File{Name: k.lrat, Bytes: proof.Len()}
 	for _, f := range []struct {
 		name    string
@@ -230,13 +237,13 @@ func (t *tool) checkBounded(ctx context.Context, k *certificateCheck, program *m
 	}
 	var out wire.CheckCertificate
 	if k.sources.json {
-		out, err = wire.ValidCertificate(p, c, wire.NewWritten(cnf.Name, cnf.Bytes), wire.NewWritten(lrat.Name, lrat.Bytes))
+		out, err = wire.ValidCertificate(p, c, omitted, wire.NewWritten(cnf.Name, cnf.Bytes), wire.NewWritten(lrat.Name, lrat.Bytes))
 		if err != nil {
 			return err
 		}
 	}
 	return t.accept(k, read, "verify", out, func() error {
-		return text.Checked(&t.Out, t.style, program.Name(), p, c, cnf, lrat)
+		return text.Checked(&t.Out, t.style, program.Name(), p, c, omitted, cnf, lrat)
 	})
 }
 
@@ -352,5 +359,14 @@ func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c 
 	if k.lrat != "" {
 		lrat = proof
 	}
-	return legacy.CheckCertificate(ctx, program.Program, c, lrat)
+	return checkSelectedBounded(ctx, program, c, lrat)
+}
+
+// checkSelectedBounded checks a certificate from verify against the part of the program that it is about.
+func checkSelectedBounded(ctx context.Context, program *molly.Program, c *certify.Certificate, lrat io.Writer) (legacy.Reading, error) {
+	selected, err := c.Select(program.Program)
+	if err != nil {
+		return legacy.Reading{}, err
+	}
+	return legacy.CheckCertificate(ctx, selected, c, lrat)
 }

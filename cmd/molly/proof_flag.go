@@ -215,7 +215,7 @@ func checkStoredProof(t *tool, stored *decide.Stored, p *molly.Program) (err err
 		read, err = checkSelected(ctx, p, stored.Proof)
 	} else {
 		command = "verify"
-		read, err = legacy.CheckCertificate(ctx, p.Program, stored.Bounded, nil)
+		read, err = checkSelectedBounded(ctx, p, stored.Bounded, nil)
 	}
 	switch {
 	case ctx.Err() != nil:

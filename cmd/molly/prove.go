@@ -148,7 +148,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	if err := cmp.Or(err, f.certificate.validate()); err != nil {
 		return err
 	}
-	if err := f.checkClaims(e); err != nil {
+	if err := f.certificate.checkClaims(e); err != nil {
 		return err
 	}
 	t.trace = &worktrace.Trace{}
@@ -175,15 +175,6 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 		err = text.Searches(&e.Out, t.trace)
 	}
 	return cmp.Or(err, ended(code))
-}
-
-// checkClaims rejects a certificate for a selected claim.
-func (f *proveFlags) checkClaims(e *session) error {
-	if f.certificate.file != "" && len(f.sources.invariants) > 0 && len(e.Datalog().Claims()) > 0 {
-		return usageError("--certificate covers no sometimes claim: remove --invariant %s",
-			quote(e.Datalog().Claims()[0].Name))
-	}
-	return nil
 }
 
 // newAttempt completes the options of the search, and shows its progress until end is called.

@@ -104,7 +104,7 @@ func (f proveFlags) searchCell(
 	if err != nil {
 		return nil, err
 	}
-	if err := f.checkClaims(e); err != nil {
+	if err := f.certificate.checkClaims(e); err != nil {
 		return nil, err
 	}
 	f.unbounded.adopt(c, e)

@@ -175,9 +175,6 @@ func (f *verifyFlags) checkCombinations() error {
 	if err := f.checkListing(); err != nil {
 		return usageError("%v", err)
 	}
-	if err := f.certificate.checkInvariants(f.sources); err != nil {
-		return err
-	}
 	if f.options.NoMinimize && (f.options.All || f.allRounds) {
 		return usageError("--no-minimize cannot be combined with --all or --all-rounds")
 	}
@@ -195,6 +192,9 @@ func (f *verifyFlags) checkCombinations() error {
 
 // resolve completes the options once the program is loaded, and warns about flags without effect.
 func (f *verifyFlags) resolve(c *cobra.Command, e *session) error {
+	if err := f.certificate.checkClaims(e); err != nil {
+		return err
+	}
 	f.page.against = f.against.program
 	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
 	f.options.Earliest = !f.allRounds

@@ -32,14 +32,12 @@ func checkAnswers(t *testing.T, b solver.Backend, formulas, variables int) {
 	for seed := range uint64(formulas) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		clauses := threeSAT(r, variables)
-		var lemmas []solver.Lemma
+		guide := solver.Guide{Constraints: len(clauses) - r.IntN(20)}
 		for _, c := range threeSAT(r, variables)[:seed%2*5] {
-			lits := []solver.Literal{solver.Literal(c[0]), solver.Literal(c[1]), solver.Literal(c[2])}
-			lemmas = append(lemmas, solver.Lemma{
-				Clause: lits[:1+r.IntN(2)], Focus: lits[2:], After: len(clauses) - r.IntN(20),
-			})
+			lits := []solver.Literal{solver.Literal(c[0]), solver.Literal(c[1])}
+			guide.Lemmas = append(guide.Lemmas, lits[:1+r.IntN(2)])
 		}
-		model, proof, err := b.Prove(t.Context(), variables, clauses, lemmas)
+		model, proof, err := b.Prove(t.Context(), variables, clauses, guide)
 		if err == nil && model == nil {
 			proofs++
 			plain := certify.Plain{Variables: variables, Clauses: clauses}
@@ -113,7 +111,7 @@ func TestExternalSolverAtItsLimit(t *testing.T) {
 			if err != nil {
 				t.Skip(err)
 			}
-			_, _, err = b.Prove(t.Context(), variables, clauses, nil)
+			_, _, err = b.Prove(t.Context(), variables, clauses, solver.Guide{})
 			if !errors.Is(err, solver.ErrUnknown) || errors.Is(err, solver.ErrFailed) {
 				t.Errorf("got %v, want %v", err, solver.ErrUnknown)
 			}
@@ -140,7 +138,7 @@ func TestBrokenExternalSolver(t *testing.T) {
 	} {
 		b, err := solver.External("sh", "-c", script)
 		if err == nil {
-			_, _, err = b.Prove(t.Context(), 1, [][]int{{1}}, nil)
+			_, _, err = b.Prove(t.Context(), 1, [][]int{{1}}, solver.Guide{})
 		}
 		if !errors.Is(err, solver.ErrFailed) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", script, err, want)

@@ -1,33 +1,5 @@
 package cdcl
 
-import (
-	"context"
-	"errors"
-)
-
-// Derive tries to prove a clause within a budget, and keeps it if it succeeds. The search starts
-// with the variables of focus. The error is the context's.
-func (s *Solver) Derive(ctx context.Context, budget int64, lemma, focus []Literal) error {
-	negated := make([]Literal, len(lemma))
-	for i, l := range lemma {
-		negated[i] = -l
-		if s.Holds(l) && s.vars[internal(l)>>1].level == 0 {
-			return nil
-		}
-	}
-	s.Refocus()
-	s.focus = focus
-	sat, err := s.Solve(ctx, budget, negated...)
-	s.focus = nil
-	if errors.Is(err, ErrBudget) {
-		return nil
-	}
-	if !sat && err == nil {
-		s.KeepCore()
-	}
-	return err
-}
-
 // KeepCore adds the clause that the assumptions of the last query, which was unsatisfiable, do not
 // all hold. It does nothing, and reports false, if propagation alone showed that.
 func (s *Solver) KeepCore() bool {
@@ -49,7 +21,7 @@ func (s *Solver) Core() (core []Literal) {
 		return nil
 	}
 	for _, l := range s.refutation() {
-		core = append(core, Literal(l>>1)*(2*Literal(l&1)-1))
+		core = append(core, -external(l))
 	}
 	return core
 }
@@ -85,14 +57,6 @@ func (s *Solver) choose() uint32 {
 	}
 	if s.patience > 0 {
 		return s.nextInQueue()
-	}
-	if s.focus != nil {
-		for _, l := range s.focus {
-			if v := internal(l) >> 1; s.value[v<<1] == 0 {
-				s.order.promote(v)
-			}
-		}
-		s.focus = nil
 	}
 	return s.order.best(s.value)
 }

@@ -58,16 +58,6 @@ func (o *order) bump(variables []uint32) {
 	}
 }
 
-// promote makes an unassigned variable about as active as any other can be.
-func (o *order) promote(v uint32) {
-	o.activity[v] = o.increment / (1 - decay)
-	if o.position[v] < 0 {
-		o.position[v] = int32(len(o.heap))
-		o.heap = append(o.heap, v)
-	}
-	o.up(v, o.position[v])
-}
-
 // best returns the next variable to decide, or 0 if all are assigned.
 func (o *order) best(value []int8) uint32 {
 	for len(o.heap) > 0 {

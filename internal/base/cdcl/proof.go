@@ -17,6 +17,7 @@ type proof struct {
 	ends        []lemmaEnd        // by lemma, from 1
 	units       int               // how much of the level 0 trail has lemmas
 	binaries    map[uint64]uint32 // by pair: the first lemma of each learned binary clause
+	partners    []uint32          // by literal: a Bloom filter of its pairs in binaries, which saves most lookups
 }
 
 type lemmaEnd struct{ literals, antecedents, variables int }
@@ -39,6 +40,11 @@ func (p *proof) use(lemma uint32) {
 func (p *proof) noteBinary(a, b lit, lemma uint32) {
 	if lemma != 0 && p.lemmaOf(a, b) == 0 {
 		p.binaries[pair(a, b)] = lemma
+		for len(p.partners) <= int(max(a, b)) {
+			p.partners = append(room.For(p.partners, 1), 0)
+		}
+		p.partners[a] |= 1 << (b % 32)
+		p.partners[b] |= 1 << (a % 32)
 	}
 }
 
@@ -46,7 +52,7 @@ func pair(a, b lit) uint64 { return uint64(min(a, b))<<32 | uint64(max(a, b)) }
 
 // lemmaOf returns the lemma of a binary clause, or 0 for a problem clause.
 func (p *proof) lemmaOf(a, b lit) uint32 {
-	if p == nil {
+	if p == nil || int(max(a, b)) >= len(p.partners) || p.partners[a]>>(b%32)&(p.partners[b]>>(a%32))&1 == 0 {
 		return 0
 	}
 	return p.binaries[pair(a, b)]
@@ -84,15 +90,27 @@ func (s *Solver) recordAntecedents(v uint32) {
 }
 
 func (s *Solver) record(lemma uint32, lits []lit) {
-	p, next := s.proof, uint32(len(s.proof.ends))
+	p := s.proof
 	p.use(lemma)
-	if len(p.seen) < len(s.vars) {
-		p.seen = append(p.seen, make([]uint32, len(s.vars)-len(p.seen))...)
-	}
+	p.reserve(len(s.vars))
 	for _, l := range lits {
-		if v := l >> 1; p.seen[v] != next && s.vars[v].level > 0 {
-			p.seen[v], p.variables = next, append(room.For(p.variables, 1), v)
+		if v := l >> 1; s.vars[v].level > 0 {
+			p.hint(v)
 		}
+	}
+}
+
+// reserve makes room for the hints about some number of variables.
+func (p *proof) reserve(variables int) {
+	if len(p.seen) < variables {
+		p.seen = append(p.seen, make([]uint32, variables-len(p.seen))...)
+	}
+}
+
+// hint adds a variable to the hint of the next lemma.
+func (p *proof) hint(v uint32) {
+	if next := uint32(len(p.ends)); p.seen[v] != next {
+		p.seen[v], p.variables = next, append(room.For(p.variables, 1), v)
 	}
 }
 

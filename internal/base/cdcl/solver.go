@@ -21,6 +21,8 @@ func internal(l Literal) lit {
 	return lit(l) << 1
 }
 
+func external(l lit) Literal { return Literal(l>>1) * (1 - 2*Literal(l&1)) }
+
 // variable holds what conflict analysis reads about an assigned variable.
 type variable struct {
 	level    int32
@@ -43,11 +45,11 @@ type Solver struct {
 	analysis
 	schedule
 	domain
+	window
 	minimization
 	assumed  []lit
-	focus    []Literal // variables to prefer at the next decision
-	refuted  bool      // the clauses are unsatisfiable without assumptions
-	proof    *proof    // nil unless a proof is recorded
+	refuted  bool   // the clauses are unsatisfiable without assumptions
+	proof    *proof // nil unless a proof is recorded
 	work     int64
 	analyzed int64 // variables visited in conflicts; meters count them, but budgets do not
 	charged  int64 // the part of both that a meter has counted

@@ -250,7 +250,7 @@ func TestCertificateNamesTransient(t *testing.T) {
 			t.Fatal(err)
 		}
 		var out strings.Builder
-		err = text.Checked(&out, text.Style{}, "spec.ded", q.Datalog(), c, text.File{}, text.File{})
+		err = text.Checked(&out, text.Style{}, "spec.ded", q.Datalog(), c, nil, text.File{}, text.File{})
 		if err != nil || !strings.Contains(out.String(), want) || strings.Contains(out.String(), "post") {
 			t.Errorf("%v\n%s", err, &out)
 		}
@@ -266,7 +266,7 @@ func TestPassesNameLateTuples(t *testing.T) {
 			t.Fatal(err)
 		}
 		var checked strings.Builder
-		err = text.Checked(&checked, text.Style{}, "", q.Datalog(), c, text.File{}, text.File{})
+		err = text.Checked(&checked, text.Style{}, "", q.Datalog(), c, nil, text.File{}, text.File{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -48,13 +48,20 @@ func NoCertificate(err error) string {
 
 // Checked prints that a certificate is valid and what it proves, with the transient relations of source
 // unless that is nil. It also prints the clause and proof files, if they have names.
-func Checked(w io.Writer, style Style, program string, source *datalog.Program, c *certify.Certificate, clauses, proof File) error {
+// omitted names the invariants that a pass does not cover.
+func Checked(
+	w io.Writer, style Style, program string, source *datalog.Program, c *certify.Certificate, omitted []string, clauses, proof File,
+) error {
 	var transients []datalog.Transient
 	if source != nil {
 		transients = source.Transients
 	}
 	p := &printer{Style: style, w: w}
-	p.printf("%s: ", p.Paint(Good, "valid"))
+	if omitted != nil {
+		p.printf("%s only for %s: ", p.Paint(Doubt, "valid"), quotedList(c.Selected))
+	} else {
+		p.printf("%s: ", p.Paint(Good, "valid"))
+	}
 	if c.Verdict == certify.Counterexample {
 		p.printf("%s violates its invariant under %v in this execution\n", program, roles.WithRanges(c.Spec))
 		p.printf("  faults: %s\n", listed(c.Faults))
@@ -75,6 +82,10 @@ func Checked(w io.Writer, style Style, program string, source *datalog.Program, 
 		if len(never) > 0 {
 			p.printf("  forbidden: %s\n", listed(never))
 		}
+	} else if omitted != nil {
+		p.printf("no admissible faults violate the selected invariants of %s under %v\n", program, roles.WithRanges(c.Spec))
+		p.printf("  %s %s\n", p.Paint(Doubt, "Not certified:"), quotedList(omitted))
+		p.acceptedDoubts(source)
 	} else {
 		p.printf("no admissible faults violate the invariant of %s under %v\n", program, roles.WithRanges(c.Spec))
 		p.acceptedDoubts(source)

@@ -406,8 +406,8 @@ func TestOthers(t *testing.T) {
 	g.do(text.Certificate(g, text.Style{}, s, file, context.DeadlineExceeded))
 	g.do(text.Certificate(g, text.Style{}, s, file, errors.New("time limit exceeded")))
 	question := certify.Question{Nodes: s.Nodes, Spec: s.Spec, Outcomes: certify.FailureFree}
-	g.do(text.Checked(g, text.Style{}, s.Name(), nil, &certify.Certificate{Question: question, Verdict: certify.Certified, Vacuous: true}, text.File{}, text.File{}))
-	g.do(text.Checked(g, text.Style{}, s.Name(), nil, &certify.Certificate{Question: question, Verdict: certify.Counterexample, Violated: []string{"p(1)", "p(2)"}}, text.File{Name: "ack.cnf", Bytes: 2}, text.File{Name: "ack.lrat", Bytes: 3}))
+	g.do(text.Checked(g, text.Style{}, s.Name(), nil, &certify.Certificate{Question: question, Verdict: certify.Certified, Vacuous: true}, nil, text.File{}, text.File{}))
+	g.do(text.Checked(g, text.Style{}, s.Name(), nil, &certify.Certificate{Question: question, Verdict: certify.Counterexample, Violated: []string{"p(1)", "p(2)"}}, nil, text.File{Name: "ack.cnf", Bytes: 2}, text.File{Name: "ack.lrat", Bytes: 3}))
 	g.do(text.Invalid(g, text.Style{}, "the seal is broken"))
 	g.title("a program without errors")
 	g.do(text.Sound(g, text.Style{}, s.Program, 1))

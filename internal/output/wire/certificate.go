@@ -31,7 +31,7 @@ type CheckCertificate struct {
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof
 	Unbounded       *Unbounded      `json:"unbounded,omitempty"`         // present for a certificate from prove; eot and eff of spec are then 0
 	Eventual        *Eventual       `json:"eventual,omitempty"`          // present instead of unbounded if the recovery time is unknown
-	Scope           *ProofScope     `json:"scope,omitempty"`             // present for a certificate from prove
+	Scope           *ProofScope     `json:"scope,omitempty"`             // present for a certificate from prove, or for selected invariants
 }
 
 // Written is a file that a command wrote, or the reason why it did not.
@@ -57,14 +57,20 @@ func InvalidCertificate(reason string) CheckCertificate {
 }
 
 // ValidCertificate returns the result for a valid certificate about p. cnf and lrat are the files
-// that were written, or nil.
-func ValidCertificate(p *datalog.Program, c *certify.Certificate, cnf, lrat *Written) (CheckCertificate, error) {
+// that were written, or nil. omitted names the invariants that a pass does not cover.
+func ValidCertificate(p *datalog.Program, c *certify.Certificate, omitted []string, cnf, lrat *Written) (CheckCertificate, error) {
 	spec, owed := NewSpec(c.Spec, c.Nodes), !c.Vacuous
 	out := CheckCertificate{
 		Schema: Schema, Valid: true, Verdict: verify.Kind(c.Verdict), Spec: &spec, Outcomes: c.Outcomes, Invariant: c.Invariant,
 		OwedFailureFree: &owed, CNF: cnf, LRAT: lrat, AcceptedDoubts: p.AcceptedDoubts,
 	}
 	if c.Verdict != certify.Counterexample {
+		if c.Selected != nil {
+			out.Scope = &ProofScope{Invariants: c.Selected, Omitted: omitted}
+		}
+		if omitted != nil { // a reader that ignores the scope must not see a certified program
+			out.Verdict, out.Invariant = "", ""
+		}
 		return out, nil
 	}
 	p, err := c.WithChoices(p)

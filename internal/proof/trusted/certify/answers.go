@@ -12,7 +12,12 @@ import (
 
 // Answers is [Certificate.AnswersFor] without the program. A certificate does not record transient
 // relations, so use it only if the program has none, or if q has the certificate's EFF.
-func (c *Certificate) Answers(q *Question) error { return c.AnswersFor(datalog.NewProgram(), q) }
+func (c *Certificate) Answers(q *Question) error {
+	if c.Verdict == Certified && c.Selected != nil {
+		return invalid("the certificate covers only the invariants %q", c.Selected)
+	}
+	return c.AnswersFor(datalog.NewProgram(), q)
+}
 
 // AnswersFor checks that the certificate, assumed valid for p, covers another verification problem
 // for p. A proof covers failure models with fewer violations; a counterexample covers every model
@@ -31,7 +36,9 @@ func (c *Certificate) AnswersFor(p *datalog.Program, q *Question) error {
 	if certified {
 		strong = AllOutcomes
 	}
-	switch {
+	switch omitted := c.Omitted(p); {
+	case certified && omitted != nil:
+		return invalid("the certificate omits the invariant %q", omitted[0])
 	case c.Spec.EOT != q.Spec.EOT:
 		return invalid("the certificate covers %v: EOT is %d, but %d was requested", c.Spec, c.Spec.EOT, q.Spec.EOT)
 	case !same(c.Nodes, q.Nodes):

@@ -35,6 +35,9 @@ type Certificate struct {
 	OldVersion int `json:"-"`
 
 	Question
+	// Selected names the invariants that the verdict is about, if the user has selected some. It is nil otherwise.
+	Selected []string `json:"selected,omitempty"`
+
 	Invariant string `json:"invariant"` // such as PrePost
 	Verdict   string `json:"verdict"`   // Certified or Counterexample
 	Vacuous   bool   `json:"vacuous"`   // the invariant is vacuous in the failure-free run
@@ -79,7 +82,13 @@ const (
 )
 
 // version is the format version of new certificates. Older ones have the same syntax.
-const version = 8
+const version = 9
+
+// The first versions with some features.
+const (
+	listingSince  = 7 // [Certificate.Refined] also applies to a program with queues
+	selectedSince = 9 // [Certificate.Selected]
+)
 
 // The section markers of a certificate file.
 const (
@@ -236,6 +245,8 @@ func (c *Certificate) checkFields() error {
 		return invalid("%.40q is not a verdict", c.Verdict)
 	case !slices.Contains([]string{PrePost, Persistent, Never, PrePostNever}, c.Invariant):
 		return invalid("%.40q is not a kind of invariant", c.Invariant)
+	case c.Selected != nil && c.OldVersion != 0 && c.OldVersion < selectedSince:
+		return invalid("the field selected does not match the version in line 1")
 	case certified && len(c.Faults)+len(c.Inputs)+len(c.Violated) > 0:
 		return invalid("its verdict is %s, but it lists faults, inputs or violations", c.Verdict)
 	case !certified && len(c.Violated) == 0:

@@ -22,7 +22,8 @@ func (e *InvalidError) Error() string { return e.Text }
 func invalid(format string, args ...any) error { return &InvalidError{fmt.Sprintf(format, args...)} }
 
 // Check checks a certificate against a program, under today's meaning of the language. It fails with an
-// *InvalidError, or inconclusively with a *SizeError or the context's error.
+// *InvalidError, or inconclusively with a *SizeError or the context's error. If the certificate selects
+// invariants, the program must have only those: see [Certificate.Select].
 //
 // If lrat is not nil, it receives the proof in LRAT format as it is checked, and write errors are
 // returned too.
@@ -30,6 +31,9 @@ func Check(ctx context.Context, program *dedalus.Program, c *Certificate, lrat i
 	// The evidence applies only to the source and constants that it was issued for.
 	err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program), CheckRoles(program, c.Nodes))
 	if err != nil {
+		return err
+	}
+	if err := c.checkSelection(program.Datalog()); err != nil {
 		return err
 	}
 	if c.Inboxes != (program.Datalog().Queues != nil) {
@@ -62,7 +66,9 @@ func (c *Certificate) WithChoices(p *datalog.Program) (*datalog.Program, error) 
 
 // listing returns p, set to list its inputs as it did when the certificate was issued.
 func (c *Certificate) listing(p *datalog.Program) *datalog.Program {
-	if c.Refined || c.Inboxes {
+	// If the analysis of whole tuples has failed, it must not be tried again, because it can succeed in a later release.
+	statesListing := c.Verdict == Certified && (c.OldVersion == 0 || c.OldVersion >= listingSince)
+	if c.Refined || (c.Inboxes && !statesListing) {
 		return p
 	}
 	return p.WithCoarseChoices()

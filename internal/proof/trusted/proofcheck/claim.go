@@ -82,13 +82,7 @@ func (c *Proof) otherConstants(actual []string) error {
 }
 
 // InvariantNames lists the invariants that a proof of a program covers.
-func InvariantNames(p *dedalus.Program) []string {
-	names := []string{}
-	for _, q := range p.Datalog().Invariants() {
-		names = append(names, q.Name)
-	}
-	return names
-}
+func InvariantNames(p *dedalus.Program) []string { return certify.InvariantNames(p.Datalog()) }
 
 // OnlySafety reports whether never rules and claims are all that a program states. Transient relations are
 // part of pre and post.

@@ -132,7 +132,7 @@ func TestLinkAndNodeSetsAreCanonical(t *testing.T) {
 func TestVersions(t *testing.T) {
 	o := verify.Options{Spec: failure.Spec{EOT: 5, EFF: 3, Crashes: 1}, Nodes: []string{"a", "b", "c"}}
 	file := string(newSample(t, "delivery/ack", load(t, "delivery/ack"), o).certificate.Bytes())
-	rest, isCurrent := strings.CutPrefix(file, "molly certificate 8\n")
+	rest, isCurrent := strings.CutPrefix(file, "molly certificate 9\n")
 	if !isCurrent {
 		t.Fatalf("the file begins with %.20q", file)
 	}
