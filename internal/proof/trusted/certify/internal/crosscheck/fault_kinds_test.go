@@ -136,7 +136,7 @@ func TestVersions(t *testing.T) {
 	if !isCurrent {
 		t.Fatalf("the file begins with %.20q", file)
 	}
-	for _, version := range []string{"9", "0", "08", "+8", "-1", ""} {
+	for _, version := range []string{"10", "0", "09", "+9", "-1", ""} {
 		if _, err := certify.Parse([]byte("molly certificate " + version + "\n" + rest)); err == nil {
 			t.Errorf("the version %q is accepted", version)
 		}
