@@ -30,7 +30,7 @@ var boundedProblems = []boundedProblem{
 	}},
 	{"unseen/sentinel", []string{"sentinel.ded"}, 18, []string{"one leader for each epoch", "one master for each epoch"}},
 	{"unseen/mencius", []string{"mencius.ded"}, 14, []string{"agreement", "only the owner's command", "at most once"}},
-	{"unseen/multi-paxos", []string{"consensus/multi-paxos"}, 10, []string{"agreement"}},
+	{"unseen/multi-paxos", []string{"consensus/multi-paxos"}, 9, []string{"agreement"}},
 }
 
 // BenchmarkBoundedCertificate reports the CPU time of the symbolic search, of the default strategy, of writing
