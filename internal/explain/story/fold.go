@@ -291,12 +291,22 @@ func (f *folder) foldSteps() {
 			for _, c := range s.Causes {
 				if f.story.look(s).Into == nil && c.Kind == Message &&
 					(c.Message().Arrives == m.Time || s.Kind == Handle) && !f.builder.isRoutine(s) {
-					f.story.separate(c.Step)
+					f.separateWithInputs(c.Step)
 				}
 			}
 		}
 	}
 	f.unfoldInterleaved()
+}
+
+// separateWithInputs lets a message stand for itself, and also the inputs that make its node send it.
+func (f *folder) separateWithInputs(m *Step) {
+	f.story.separate(m)
+	for _, c := range m.Causes {
+		if c.Kind == Input && c.Time == m.Time {
+			f.story.separate(c.Step)
+		}
+	}
 }
 
 // unfoldInterleaved keeps a repeated change if a chart shows single changes of that relation in between.

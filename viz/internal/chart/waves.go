@@ -190,6 +190,9 @@ func (c *chart) wave(w wave) {
 	colour, label := c.Chain, w[0].text
 	if lost {
 		colour = c.Bad
+	} else if !w[0].Marked && !slices.ContainsFunc(w, func(a *arrow) bool { return !a.Faded }) {
+		colour = lighter(colour)
+		c.shows["faded"] = true
 	}
 	for _, a := range w {
 		if a.Resent && lost && len(w) == 1 {
