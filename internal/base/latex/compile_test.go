@@ -29,13 +29,13 @@ func pdflatex(t *testing.T, preamble, body string) {
 }
 
 func TestTablesCompileWithAnyLetter(t *testing.T) {
-	var words []string
+	words := []string{"✓"}
 	for _, block := range [][2]rune{{0x80, 0x400}, {0x2000, 0x2300}} {
 		for r := block[0]; r < block[1]; r++ {
 			words = append(words, string(r))
 		}
 	}
-	table := Table{Rows: [][]string{{"węzeł", "日"}, {"Ω", "þ"}}, Aligned: true}
+	table := Table{Rows: [][]string{{"węzeł", "日"}, {"Ω", "þ✓¹"}}, Aligned: true}
 	pdflatex(t, "", table.String()+Notes(words))
 }
 

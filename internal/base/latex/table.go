@@ -30,7 +30,21 @@ var cellEscapes = strings.NewReplacer(
 	"|", `\textbar{}`, `"`, `{\ttfamily\char34}`, "[", "{[}", "*", "{*}",
 	// These would form ligatures. A backquote does so after !, ? and itself.
 	"--", "-{}-{}", "`", "{`}", "''", "'{}'{}", ",,", ",{},{}",
+	"✓", `\checkmark{}`,
 )
+
+// checkmark draws the sign if no package defines it. The radical sign, which TeX always has, would make a
+// square root of the number of a note.
+const checkmark = `\providecommand{\checkmark}{{\unitlength=.1em\linethickness{.07em}\begin{picture}(8,7)` +
+	`\qbezier(.5,3)(1.8,2)(2.7,0)\qbezier(2.7,0)(4.5,4.3)(7.5,7)\end{picture}}}%` + "\n"
+
+// definitions returns the commands that some texts need.
+func definitions(texts []string) string {
+	if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, "✓") }) {
+		return checkmark
+	}
+	return ""
+}
 
 // escape quotes a text so that TeX typesets it literally.
 func escape(text string) string { return replaceNonASCII(cellEscapes.Replace(text), Character) }
@@ -55,6 +69,7 @@ func Raised(digits string) string {
 func (t Table) String() string {
 	var b strings.Builder
 	b.WriteString("{\\fontsize{8}{10}\\selectfont\\setlength{\\tabcolsep}{4pt}\n")
+	b.WriteString(definitions(slices.Concat(t.Rows...)))
 	for i, columns := range t.blocks() {
 		if i > 0 {
 			b.WriteString("\\par\\smallskip\n")
@@ -69,6 +84,7 @@ func (t Table) String() string {
 func Notes(paragraphs []string) string {
 	var b strings.Builder
 	b.WriteString("{\\fontsize{7}{8.5}\\selectfont\\raggedright\\smallskip\n")
+	b.WriteString(definitions(paragraphs))
 	for _, text := range paragraphs {
 		escaped := strings.ReplaceAll(escape(text), "/", `/\allowbreak{}`)
 		fmt.Fprintf(&b, "%s\\par\n", escaped)

@@ -17,6 +17,7 @@ func TestTableFitsAColumn(t *testing.T) {
 		"a long cell":  {Table{Rows: [][]string{{"a", sentence}}}, 1, `words  \tabularnewline`},
 		"a long path":  {Table{Rows: [][]string{{word + "/" + word + "/" + word, "a"}}}, 1, `x/\allowbreak{}x`},
 		"many columns": {Table{Rows: [][]string{{"row", word, word, word + "y"}}}, 2, "row & " + word + `y \\`},
+		"noted tick":   {Table{Rows: [][]string{{"a", "✓²"}}}, 1, `a & \checkmark{}$^2$`},
 		"aligned":      {Table{Rows: [][]string{{"EOT", "EFF"}, {"3", "---"}}, Aligned: true}, 1, `3 & \texttt{-{}-{}-}`},
 	} {
 		got := c.table.String()

@@ -88,6 +88,8 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 	c.absences(ctx)
 	c.waitClaims()
 	c.stores()
+	c.forgotten()
+	c.periods()
 	c.locations()
 	c.figures(ctx)
 	sliced := &checker{Explanation: &Explanation{Run: e.Run, Story: e.Sliced}}

@@ -75,7 +75,10 @@ func (o *Outlined) Check() []Problem {
 	}
 	for _, m := range o.Milestones {
 		c.citations(m)
+		c.triggers(m)
+		c.dates(m, o.Text)
 	}
+	c.requests()
 	for _, m := range slices.Concat(o.Milestones, o.LostRows()) {
 		c.drawn(m, o.Figure)
 	}

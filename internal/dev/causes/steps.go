@@ -190,13 +190,13 @@ func (c *checker) change(s *story.Step) string {
 	switch {
 	case s.Time != s.Tuple.Time && s.Time != s.Tuple.Time-1, located && node != s.Node:
 		return "it is misplaced"
+	case s.Change().Old != nil && (!c.holds(at(*s.Change().Old, s.Tuple.Time-1)) ||
+		c.holds(at(*s.Change().Old, s.Tuple.Time))):
+		return "it does not replace the old tuple"
 	case s.Change().Discarded:
 		return unless(!now && !before && down, "no outage discards it")
 	case s.Kind == story.Loss:
 		return unless(before && !now, "the tuple does not disappear")
-	case s.Change().Old != nil && (!c.holds(at(*s.Change().Old, s.Tuple.Time-1)) ||
-		c.holds(at(*s.Change().Old, s.Tuple.Time))):
-		return "it does not replace the old tuple"
 	case slices.ContainsFunc(s.Change().Counts, func(count datalog.Fact) bool { return !c.holds(count) }):
 		return "a count is wrong"
 	}

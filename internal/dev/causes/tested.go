@@ -36,6 +36,8 @@ func CheckWaits(ctx context.Context, told *story.Story) []Problem {
 			c.report("untested wait", "%s", text)
 		default:
 			c.recovers(ctx, wait.Lift, text)
+			c.inventions(ctx, s, text)
+			c.blame(ctx, s, text)
 		}
 	}
 	if misses > 2 || (misses > 0 && misses < len(told.Waits)) {

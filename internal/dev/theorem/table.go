@@ -136,7 +136,8 @@ func (t *trial) table() {
 
 // verdictMarks spells out the cells of a typeset table.
 var verdictMarks = strings.NewReplacer(
-	`& ($\surd$)`, "& certified", `& $\surd$`, "& proved", `& $\times$`, "& counterexample", "& ?", "& inconclusive",
+	`& (\checkmark{})`, "& certified", `& \checkmark{}`, "& proved",
+	`& $\times$`, "& counterexample", "& ?", "& inconclusive",
 )
 
 // checkCell compares a cell with the command for its values, and returns the conditions of a pass.

@@ -27,6 +27,8 @@ func (b *builder) addContext() {
 		}
 		if i := slices.IndexFunc(m.chain, isTimeout); i >= 0 && m.Inputs == nil {
 			m.Inputs = []*story.Step{m.chain[i]}
+		} else if m.isTimed {
+			m.Reads = appendNew(m.Reads, b.countersOf(m)...)
 		}
 		if !every(m.Messages, b.isPart) { // a header stands for its parts
 			m.Messages = slices.DeleteFunc(m.Messages, b.isPart)
@@ -46,6 +48,14 @@ func (b *builder) addContext() {
 				b.index.Nodes[x.Node]-b.index.Nodes[y.Node], x.Time-y.Time)
 		})
 	}
+}
+
+// countersOf returns the counters of rounds whose values trigger a milestone. They have no timeout to cite.
+func (b *builder) countersOf(m *Milestone) []*story.Step {
+	return filter(m.chain, func(s *story.Step) bool {
+		isLast := s.Tuple.Time == m.Time && b.owner[s] == nil
+		return isLast && b.Story.IsTick(s) && !b.Story.Hides(s)
+	})
 }
 
 // isCallOf reports whether an input only repeats the call of an operation in a milestone.

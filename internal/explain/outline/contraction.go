@@ -13,11 +13,20 @@ type path struct {
 	messages, inputs []*story.Step // at which it begins
 	continues        bool          // it also begins at another milestone
 	count            *story.Step   // the last step that counts messages, or nil
+
+	// readers has the step of the chain that reads each message.
+	readers map[*story.Step]*story.Step
+	// beforeTimer has the steps and messages from which only a timer leads to the effect.
+	beforeTimer map[*story.Step]bool
 }
 
 // pathTo follows the enablers of some steps of a milestone, which may be nil.
 func (b *builder) pathTo(own *Milestone, steps ...*story.Step) (p path) {
 	seen := map[*story.Step]bool{}
+	p.readers, p.beforeTimer = map[*story.Step]*story.Step{}, map[*story.Step]bool{}
+	for _, s := range steps {
+		p.beforeTimer[s] = false
+	}
 	for work := slices.Clone(steps); len(work) > 0; work = work[1:] {
 		s := work[0]
 		if seen[s] {
@@ -30,9 +39,12 @@ func (b *builder) pathTo(own *Milestone, steps ...*story.Step) (p path) {
 		}
 		group := b.enablers(s)
 		for _, c := range group {
+			before, known := p.beforeTimer[c]
+			p.beforeTimer[c] = (before || !known) && (p.beforeTimer[s] || b.waitsForTimer(s, c))
 			switch {
 			case c.Kind == story.Message && (!isInput(c) || c.To != c.Node):
 				p.messages = appendNew(p.messages, c)
+				p.readers[c] = cmp.Or(p.readers[c], s)
 			case b.owner[c] != nil && b.owner[c] != own:
 				p.continues = true
 			case isInput(c):
@@ -43,6 +55,18 @@ func (b *builder) pathTo(own *Milestone, steps ...*story.Step) (p path) {
 		}
 	}
 	return p
+}
+
+// receiverOf returns the step that shows the receipt of a message of the path. A queue only passes it on.
+func (b *builder) receiverOf(message *story.Step, p path) *story.Step {
+	reader := p.readers[message]
+	if reader.Kind == story.Handle {
+		handles := func(s *story.Step) bool { return s != reader && slices.Contains(b.enablers(s), reader) }
+		if i := slices.IndexFunc(p.chain, handles); i >= 0 && p.chain[i].Kind != story.Timeout {
+			return p.chain[i]
+		}
+	}
+	return reader
 }
 
 // counts reports whether a step is enabled by a count of messages, or by those of several nodes.
@@ -78,7 +102,7 @@ func (b *builder) isMember(c *story.Step, group []*story.Step) bool {
 // contract gives the milestones their messages and inputs, and adds the junctions between them.
 //
 // A message or an input is cited only once, so the passes go from the most direct explanation to the most
-// remote. Junctions merge before the last four passes, because those add exactly the steps that give a flaw
+// remote. Junctions merge before the later passes, because those add exactly the steps that give a flaw
 // away, and these must stay.
 func (b *builder) contract() {
 	b.addObserved()
@@ -93,18 +117,28 @@ func (b *builder) contract() {
 	b.mergeJunctions()
 	b.addDeadlines()
 	b.addDissent()
+	b.addConditions()
 	b.addLateMessages()
 	b.addInputs()
+	b.addTimerStarts()
+	b.addRequests()
 }
 
 // citeEnablers gives a milestone the messages and inputs that come last among its premises. If a node counts
 // stored votes to become leader, the votes replace all steps in between:
 //
 //	5  a  leads(term 1); on vote(term 1) from b, c
+//
+// A message that precedes a timer does not trigger the milestone. See [builder.addTimerStarts].
 func (b *builder) citeEnablers(m *Milestone) {
 	p := b.pathTo(m, m.Steps...)
 	m.chain = p.chain
-	events := slices.Concat(p.messages, p.inputs)
+	triggers := filter(p.messages, func(s *story.Step) bool { return !p.beforeTimer[s] })
+	if len(triggers) < len(p.messages) {
+		b.timed = append(b.timed, p)
+		m.isTimed = true
+	}
+	events := slices.Concat(triggers, p.inputs)
 	if m.Deciding {
 		events = append(events, b.Story.Decision.Triggers...)
 	}

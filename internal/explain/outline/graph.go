@@ -157,6 +157,15 @@ func (g *graph) enablers(s *story.Step) []*story.Step {
 	})
 }
 
+// waitsForTimer reports whether a timer determines how long after an enabler a step happens. A deadline
+// and a counter of rounds are timers too.
+func (g *graph) waitsForTimer(s, enabler *story.Step) bool {
+	if s.Kind == story.Timeout || g.told.IsTick(s) || slices.Contains(g.passedDeadlines(s), enabler) {
+		return true
+	}
+	return g.index.Period(s) > 0 && readable(enabler) < s.Time
+}
+
 // prefer orders false before true.
 func prefer(a, b bool) int {
 	switch {

@@ -192,3 +192,71 @@ func (b *builder) addLateMessages() {
 		}
 	}
 }
+
+// addConditions adds the write that allows a reply to a step of the conflict, if a third node has caused it.
+// The request does not explain such a reply. Only the first line shows why aud issues a pass:
+//
+//	4  aud  vacant; on unsold from desk
+//	8  sb   seated; on pass from aud
+func (b *builder) addConditions() {
+	for _, m := range filter(b.ordered(), func(m *Milestone) bool { return m.Conflict && len(m.Messages) == 1 }) {
+		reply := m.Messages[0]
+		p := b.pathTo(nil, reply)
+		write := b.conditionOf(p.chain)
+		if write == nil || b.owner[reply] != nil || b.isCovered(p) {
+			continue
+		}
+		fromThird := func(s *story.Step) bool { return s.Node != reply.To && s.Node != reply.Node }
+		if slices.ContainsFunc(b.pathTo(nil, write).messages, fromThird) {
+			b.followMessages(b.addJunction(write))
+		}
+	}
+}
+
+// addTimerStarts adds the writes on messages from which a timer leads to a milestone:
+//
+//	3  b  prepared; on prepare from a
+//	7  b  aborted; after timeout
+func (b *builder) addTimerStarts() {
+	for i := 0; i < len(b.timed); i++ { // a new junction can extend the list
+		p := b.timed[i]
+		for _, message := range filter(p.messages, func(s *story.Step) bool { return p.beforeTimer[s] }) {
+			write := b.receiverOf(message, p)
+			if write.IsChange() && !b.isCited(message) && !b.Story.Hides(write) && b.owner[write] == nil {
+				b.followMessages(b.addJunction(write))
+			}
+		}
+	}
+}
+
+// addRequests completes each broadcast that the outline shows in part, if another of its receivers replies.
+// That node would otherwise seem to acknowledge a request that never arrives:
+//
+//	2  b  log: 1; on append from a
+//	2  c  sends ack; on append from a
+//	3  a  commits; on ack from b, c
+func (b *builder) addRequests() {
+	var cited []*story.Step
+	for _, m := range b.ordered() {
+		cited = append(cited, m.Messages...)
+	}
+	for i := 0; i < len(cited); i++ { // a request can be a reply too
+		reply := cited[i]
+		p := b.pathTo(nil, reply)
+		for _, request := range p.messages {
+			isSibling := func(s *story.Step) bool { return b.isSameBroadcast(s, request) }
+			isDirect := p.readers[request].Time == reply.Time && !p.beforeTimer[request]
+			isShown := slices.Contains(cited, request) || request.Node == request.To || b.Story.Hides(reply)
+			if isDirect && !isShown && slices.ContainsFunc(cited, isSibling) {
+				m := b.put(Junction, reply)
+				m.Messages, b.citer[request] = append(m.Messages, request), m
+				cited = append(cited, request)
+			}
+		}
+	}
+}
+
+// isSameBroadcast reports whether two messages differ at most in their receivers.
+func (g *graph) isSameBroadcast(a, b *story.Step) bool {
+	return a.Node == b.Node && a.Time == b.Time && g.index.SamePayload(a, b)
+}

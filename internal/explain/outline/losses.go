@@ -23,9 +23,7 @@ func (b *builder) addLosses() {
 		if !lost.Message().Delivery.Lost || b.Story.Hides(lost) || b.hasTimelyCopy(lost) {
 			continue
 		}
-		isSibling := func(s *story.Step) bool {
-			return s.Node == lost.Node && s.Time == lost.Time && b.index.SamePayload(s, lost) && !isLate(s)
-		}
+		isSibling := func(s *story.Step) bool { return b.isSameBroadcast(s, lost) && !isLate(s) }
 		for _, m := range b.Milestones {
 			receives := len(m.Messages) > 0 && every(m.Messages, isSibling)
 			if receives && !slices.Contains(m.Nodes, lost.To) && !b.isCited(lost) {

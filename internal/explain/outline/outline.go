@@ -21,6 +21,9 @@
 //   - The changes give exactly the run's tuples of the vocabulary in every round, at each node that
 //     is neither paused nor crashed. For a ghost, they give a subset that includes the conflict.
 //   - Each message, input and tuple that a milestone cites is an ancestor of one of its steps.
+//   - No timer lies between a milestone and a message that it cites.
+//   - A message states its round if it arrives before that of its milestone, or reports an overwritten value.
+//   - If a broadcast is shown, so is each of its messages to which a cited message replies.
 //   - A stuck run has the removal of each tuple that a wait lacks, and the writes of the values in dispute.
 package outline
 
@@ -76,8 +79,9 @@ type Milestone struct {
 	Conflict bool
 	Deciding bool // a fixed program takes this step differently
 
-	phase phase
-	chain []*story.Step // the steps of the node between the messages and Steps
+	isTimed bool // a timer lies between it and some message
+	phase   phase
+	chain   []*story.Step // the steps of the node between the messages and Steps
 }
 
 // phase orders the milestones of a round.
@@ -109,6 +113,7 @@ type builder struct {
 	owner    map[*story.Step]*Milestone // by its steps
 	citer    map[*story.Step]*Milestone // by its messages and inputs
 	followed map[*story.Step]bool
+	timed    []path // those of the milestones that a timer separates from their messages
 }
 
 // Applies reports whether a story is about something that happens, or about a run that is stuck or

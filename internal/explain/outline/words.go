@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
+	"molly/internal/facts"
 )
 
 // Words writes the parts of an outline. Each method returns "" if its part is empty.
@@ -118,9 +119,15 @@ func (w Words) Messages(m *Milestone, hasArrows bool) string {
 	named := w.abridge(m.Messages)
 	// The senders with a time come first, so that none seems to cover the whole list.
 	timed := filter(named, func(s *story.Step) bool { return w.timing(s, m) != "" })
-	for _, s := range appendNew(timed, named...) {
-		payloads.add(w.event(s), w.labels.Name(s.Node)+w.timing(s, m))
+	for _, s := range named {
 		timings = appendNew(timings, w.timing(s, m))
+	}
+	shared := ""
+	if len(timings) == 1 {
+		shared = timings[0]
+	}
+	for _, s := range appendNew(timed, named...) {
+		payloads.add(w.event(s), w.labels.Name(s.Node)+strings.TrimSuffix(w.timing(s, m), shared))
 	}
 	fromItself := func(s *story.Step) bool { return s.Node == s.To && len(m.Nodes) == 1 }
 	isUniform := len(payloads.keys) == 1 && len(timings) == 1
@@ -131,7 +138,7 @@ func (w Words) Messages(m *Milestone, hasArrows bool) string {
 		}
 		return payloads.keys[0] + timings[0]
 	}
-	return payloads.join(w.labels.Word(" from\u00a0", " ←\u00a0"), w.labels.Word(" and ", "; "))
+	return payloads.join(w.labels.Word(" from\u00a0", " ←\u00a0"), w.labels.Word(" and ", "; ")) + shared
 }
 
 // Arrows returns the messages of a milestone that a figure draws. Those of a batch would coincide.
@@ -139,24 +146,41 @@ func (w Words) Arrows(m *Milestone) []*story.Step {
 	return w.abridge(slices.Concat(m.Messages, m.Lost))
 }
 
-// timing writes when a message was sent, if it is late or another milestone of its sender or its
-// receiver lies between it and its effect.
+// timing writes when a message was sent, unless it arrives on time in the round of its effect, and reports
+// the state that the earlier rows show.
 func (w Words) timing(s *story.Step, effect *Milestone) string {
-	intervenes := func(m *Milestone) bool {
-		atSender := slices.Contains(m.Nodes, s.Node) && m.Time > s.Time
-		atReceiver := slices.Contains(m.Nodes, s.To) && m.Time > s.Message().Arrives
-		return (atSender || atReceiver) && m.Time < effect.Time
-	}
 	sent := fmt.Sprint(w.labels.Word("sent\u00a0at\u00a0", "@"), s.Time)
+	isOutdated := s.Node != s.To && w.precedesWrite(s)
+	if isOutdated {
+		sent += w.labels.Word(", before the write", "")
+	}
 	switch {
 	case s.Message().Delivery.Copy:
 		return " (" + w.labels.Word("duplicate, ", "+") + sent + ")"
 	case s.Late():
 		return " (" + w.labels.Word("late, ", "") + sent + ")"
-	case s.Node != s.To && slices.ContainsFunc(w.Milestones, intervenes):
+	case isOutdated, s.Node != s.To && s.Message().Arrives != effect.Time:
 		return " (" + sent + ")"
 	}
 	return ""
+}
+
+// precedesWrite reports whether a milestone replaces a tuple that a message reads, in the round of sending and on
+// another message or input. The row of that write lies above the arrow.
+func (w Words) precedesWrite(message *story.Step) bool {
+	reads := func(test func(*story.Step) bool) bool {
+		return slices.ContainsFunc(w.Story.Basis(message), func(c story.Cause) bool { return test(c.Step) })
+	}
+	return slices.ContainsFunc(stepsOf(w.Milestones), func(write *story.Step) bool {
+		old := write.Change().Old
+		if write.Kind != story.Gain || old == nil || write.Node != message.Node || write.Time != message.Time {
+			return false
+		}
+		events := filter(w.Story.Basis(write), func(c story.Cause) bool { return isReceipt(c.Step) || isInput(c.Step) })
+		isOther := func(c story.Cause) bool { return !reads(func(s *story.Step) bool { return s == c.Step }) }
+		isOld := func(s *story.Step) bool { return s.Kind == story.Gain && facts.Covers(*old, s.Tuple) }
+		return len(events) > 0 && every(events, isOther) && reads(isOld)
+	})
 }
 
 // Context writes the inputs of a milestone, and the other state that it reads.

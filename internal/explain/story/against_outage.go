@@ -20,7 +20,10 @@ func (s *Story) decideAtOutage(c *comparison, builders [2]*builder, start *facts
 		if outage.Node != own.NodeOf(origin) || outage.Time > origin.Time {
 			continue
 		}
-		losses := slices.Concat(own.discardedBy(outage), own.changesOf(origin.Relation, outage.Time))
+		held := slices.DeleteFunc(own.changesOf(origin.Relation, outage.Time), func(s *Step) bool {
+			return s.Change().Discarded
+		})
+		losses := slices.Concat(own.discardedBy(outage), held)
 		erased := slices.DeleteFunc(losses, func(loss *Step) bool {
 			kept, _ := c.Across(ownRun, loss.Tuple)
 			isThere := loss.Node == outage.Node && loss.Time == outage.Time

@@ -121,16 +121,9 @@ func (x *Index) explainDefault(s *Step) {
 func (x *Index) erased(fallback datalog.Fact) *Step {
 	outage, _ := x.Run.Scenario.OutageAt(x.NodeOf(fallback), fallback.Time-1)
 	key := facts.At(x.KeyPattern(fallback), outage.Time)
-	for _, rule := range x.Writers(key.Relation) {
-		start, unifies := x.ForHead(rule, key, false)
-		if !unifies || rule.Timing != datalog.Inductive || rule.Aggregates() || x.Stable[key.Relation] {
-			continue
-		}
-		for _, b := range x.Attempts(start, 0) {
-			tuple, ok := x.Source(b.Head())
-			if ok && facts.Covers(key, tuple) && !facts.Covers(fallback, tuple) && !x.Has(facts.At(tuple, b.Time)) {
-				return x.discarded(tuple, b)
-			}
+	for _, w := range x.undoneWrites(outage, key.Relation) {
+		if facts.Covers(key, w.tuple) && !facts.Covers(fallback, w.tuple) {
+			return x.discarded(w.tuple, w.binding)
 		}
 	}
 	for _, f := range x.Find(facts.At(key, key.Time-1)) {
@@ -158,8 +151,8 @@ func (x *Index) restart(tuple datalog.Fact) *reads {
 	return r
 }
 
-// loss returns the step that ends a fact, which must not hold in the next round. That is a Gain if
-// another tuple replaces it. It is nil if the tuple is only hidden by a pause.
+// loss returns the step that ends a fact, which must not hold in the next round. That is the step of
+// the tuple that replaces it, if there is one. It is nil if the tuple is only hidden by a pause.
 func (x *Index) loss(f eval.FactID) *Step {
 	gone := facts.At(x.Run.Fact(f), x.Run.Time(f)+1)
 	resumed := gone.Time
@@ -171,6 +164,9 @@ func (x *Index) loss(f eval.FactID) *Step {
 	}
 	if added, _ := x.Changed(gone); len(added) == 1 && x.Replaced(added[0]) != nil {
 		return x.gain(x.Find(added[0])[0])
+	}
+	if s := x.discardedSuccessor(gone); s != nil {
+		return s
 	}
 	s, fresh := x.step(Loss, gone)
 	if !fresh {
@@ -279,29 +275,6 @@ func (x *Index) Forgets(s *Step) bool {
 	return isErased && x.Stored[s.Tuple.Relation] && !x.Stable[s.Tuple.Relation]
 }
 
-// discardedBy returns the writes and the waiting messages that an outage drops before they take effect.
-func (x *Index) discardedBy(outage failure.Fault) (list []*Step) {
-	for id, served := range x.Served {
-		backlog := x.Purpose(datalog.RelID(id)) == datalog.BacklogHelper
-		if served == datalog.NoRelation || (!backlog && (!x.Stored[served] || x.Stable[served])) {
-			continue
-		}
-		for _, rule := range x.Rules[id] {
-			if rule.Timing != datalog.Inductive || rule.Aggregates() ||
-				(!backlog && (x.Copied(rule) >= 0 || !slices.Contains(x.Writers(served), rule))) {
-				continue
-			}
-			for _, b := range x.Attempts(facts.NewBinding(rule, outage.Time-1), 0) {
-				tuple, _ := x.Source(b.Head())
-				if x.NodeOf(tuple) == outage.Node && !x.Has(tuple) && !x.Has(facts.At(tuple, b.Time)) {
-					list = append(list, x.discarded(tuple, b))
-				}
-			}
-		}
-	}
-	return list
-}
-
 // allChanges returns the changes of the nodes' stored state.
 func (x *Index) allChanges() (list []*Step) {
 	for r, stored := range x.Stored {
@@ -334,17 +307,4 @@ func (x *Index) isTick(s *Step) bool {
 	}
 	x.ticks[s] = own && driven
 	return own && driven
-}
-
-// discarded returns the step for a write that an outage in the next round undoes.
-func (x *Index) discarded(fact datalog.Fact, write facts.Binding) *Step {
-	s, _ := x.step(Loss, fact)
-	EditDetail[ChangeDetail](s).Discarded = true
-	s.basis = func() *reads {
-		r := x.restart(fact)
-		x.readBinding(r, write)
-		x.noteFiring(r, write.Head(), []facts.Binding{write})
-		return r
-	}
-	return s
 }

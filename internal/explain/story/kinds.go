@@ -86,7 +86,7 @@ type RefusalDetail struct {
 // ChangeDetail describes a Gain or a Loss.
 type ChangeDetail struct {
 	// Discarded is set for a Loss of a tuple that the node writes just before an outage, or that
-	// waits in its queue, and that therefore never holds. Only a Gain has the other fields.
+	// waits in its queue, and that therefore never holds. Such a write can have Old. Only a Gain has the other fields.
 	Discarded bool
 
 	Old       *datalog.Fact  // the tuple that it replaces

@@ -15,6 +15,7 @@ type reads struct {
 	counts  []datalog.Fact       // the tuples of source relations that count
 	firings *trail.Trail[firing] // the rules of the source program that it passes through, premises first
 	period  int                  // see [Index.Period]
+	timers  []datalog.RelID      // those without `after`, which have no step
 }
 
 func (r *reads) add(c Cause) {
@@ -52,6 +53,11 @@ func (r *reads) merge(other *reads, as Cause) {
 	}
 	if !as.weak && !as.Absence {
 		r.period = max(r.period, other.period)
+		for _, timer := range other.timers {
+			if !slices.Contains(r.timers, timer) {
+				r.timers = append(slices.Clip(r.timers), timer)
+			}
+		}
 	}
 }
 

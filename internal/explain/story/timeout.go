@@ -14,6 +14,27 @@ import (
 // firing of such a timer, which its body triggers, and for any other step.
 func (x *Index) Period(s *Step) int { return x.readsOf(s).period }
 
+// Periodic returns the timers with `every` that fire in a step, even for the first time. It leaves out those
+// whose period is a single round, and those whose period is a variable unless the step shows its value.
+func (x *Index) Periodic(s *Step) (list []datalog.Timer) {
+	fired := x.readsOf(s).timers
+	if s.Kind == Timeout {
+		fired = []datalog.RelID{s.Timeout().Timer}
+	}
+	if fired == nil {
+		return nil
+	}
+	for _, timer := range x.Program.Timers() {
+		if timer.Every == 0 && len(fired) == 1 {
+			timer.Every = x.Period(s)
+		}
+		if timer.Every > 1 && slices.Contains(fired, timer.Timeout) {
+			list = append(list, timer)
+		}
+	}
+	return list
+}
+
 // timeout returns what the premise that stands for a timer reads. That is no step if the rule fires as soon
 // as its body holds, as a periodic one does, or if the timer belongs to an invariant.
 func (x *Index) timeout(f eval.FactID) *reads {
@@ -23,7 +44,7 @@ func (x *Index) timeout(f eval.FactID) *reads {
 	}
 	e := x.expiryOf(fact)
 	if x.StartsAtOnce(fact.Relation) {
-		r.period = e.waited
+		r.period, r.timers = e.waited, []datalog.RelID{fact.Relation}
 		return r
 	}
 	if e.waited == 0 {

@@ -141,17 +141,31 @@ func (q *inquiry) attemptsWithout(tuple datalog.Fact, rule *datalog.Rule, litera
 	})
 }
 
-// deepest returns the first message that the recovery from no other one sends, such as a request
-// instead of its reply.
-func deepest(found []recovery) []recovery {
+// deepest returns a message that the recovery from no other one sends, such as a request instead of its reply.
+// Of those, it prefers the one that makes up for the latest loss. If a node forgets a value and its request for
+// a snapshot is lost, a second copy of the value also ends the wait, but the first copy has arrived.
+func (q *inquiry) deepest(found []recovery) []recovery {
 	leadsTo := func(a, b recovery) bool {
 		return slices.ContainsFunc(a.route, func(f datalog.Fact) bool { return f.Relation == b.Message.Relation })
 	}
-	for _, r := range found {
-		isDeeper := func(other recovery) bool { return leadsTo(other, r) && !leadsTo(r, other) }
-		if !slices.ContainsFunc(found, isDeeper) {
-			return []recovery{r}
+	roots := slices.DeleteFunc(slices.Clone(found), func(r recovery) bool {
+		return slices.ContainsFunc(found, func(other recovery) bool { return leadsTo(other, r) && !leadsTo(r, other) })
+	})
+	if len(roots) == 0 {
+		return found[:min(len(found), 1)]
+	}
+	return []recovery{slices.MaxFunc(roots, func(a, b recovery) int { return q.lastLoss(a) - q.lastLoss(b) })}
+}
+
+// lastLoss returns the last round in which the run loses a message that a recovery delivers or sends, or 0.
+func (q *inquiry) lastLoss(r recovery) (time int) {
+	for _, sent := range q.stuck.run.Messages() {
+		if sent.Arrived || sent.Sent >= q.Goal.Time || q.History.CrashedBefore(sent.From.Text(), sent.Sent) {
+			continue
+		}
+		if m, ok := q.messageOf(sent); ok && (facts.Covers(r.Message, m.Tuple) || includes(r.route, m.Tuple)) {
+			time = max(time, sent.Sent)
 		}
 	}
-	return found[:min(len(found), 1)]
+	return time
 }

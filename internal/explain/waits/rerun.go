@@ -159,7 +159,7 @@ func (q *inquiry) confirm(candidates []candidate) (list []recovery) {
 	offset := 0
 	for _, c := range candidates {
 		for i, t := range c {
-			if passes(first, offset+i) && passes(second, offset+i) {
+			if passes(first, offset+i) && !q.pads(t, first().run) && passes(second, offset+i) {
 				list = append(list, q.recoveryOf(t, first().run))
 				break
 			}

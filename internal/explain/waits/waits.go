@@ -2,7 +2,8 @@
 //
 // The run is followed to its loop (loop.go). A candidate is a guard that alone keeps a rule from
 // firing there (guards.go), a message that is no longer sent (messages.go), or an option that is never
-// taken (options.go). A rerun lifts each candidate, and confirms it if the wait ends (rerun.go).
+// taken (options.go). A rerun lifts each candidate, and confirms it if the wait ends (rerun.go), unless it
+// only pads a count (padding.go).
 // A step that never recurs is tested in addition to the confirmed waits (abandoned.go).
 // A healthy run, which lacks one fault or input, shows the guards that normally refuse (healthy.go).
 // If no test passes, the closest attempts are shown as near misses (misses.go).
@@ -23,6 +24,7 @@ package waits
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"molly/dedalus/datalog"
 	"molly/internal/base/meter"
@@ -110,6 +112,8 @@ type inquiry struct {
 	stuck   *rerun // without lifts
 	healthy healthyRun
 
+	faultless func() *facts.History // see [inquiry.runWithoutFaults]
+
 	readers    waiver.Readers           // nil until isWaivable needs it
 	needsEvent func(*datalog.Rule) bool // nil until isEvent needs it
 }
@@ -129,6 +133,7 @@ func Find(ctx context.Context, question Question) Result {
 	testing, cancel := meter.WithLimit(ctx, question.Work)
 	defer cancel()
 	q := &inquiry{Question: question, ctx: testing, timers: question.History.Program.Timers()}
+	q.faultless = sync.OnceValue(q.runWithoutFaults)
 	if !q.findLoop() {
 		return Result{Waits: q.nearMisses(q.closestAttempts(ctx), Untested)}
 	}
@@ -155,7 +160,7 @@ func (q *inquiry) testRules(closed []Wait) (list []Wait) {
 	abnormal, normal := q.guards()
 	found := q.confirm(abnormal)
 	if found == nil {
-		found = deepest(q.confirm(q.messages()))
+		found = q.deepest(q.confirm(q.messages()))
 	}
 	if found == nil {
 		found = q.confirm(normal)

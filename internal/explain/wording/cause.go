@@ -50,6 +50,9 @@ func Cause(s *story.Story, violation string, page *Page) {
 	for line := range strings.Lines(p.Unordered()) {
 		page.Line(strings.TrimSuffix(line, "\n"))
 	}
+	if periods := p.periods(); periods != nil {
+		page.write("Timers: ", 2, periods...)
+	}
 	for i, l := range lines {
 		if i == loopAt {
 			page.Line(fmt.Sprintf("Loop: the following steps repeat %s until time %d.",

@@ -311,6 +311,8 @@ func (p Prose) refusal(s *story.Step) string {
 	}
 	if s.Refusal().Lasting && s.Guard.IsMissing() && p.Index.IsFleeting(s.Guard.Tuple) {
 		text += ", and no rule persists it"
+	} else if s.Refusal().Lasting && s.Guard.IsMissing() && s.Guard.Tuple.Relation == p.Index.Program.Boot {
+		text += ", and holds only when the node starts"
 	}
 	for _, other := range s.Refusal().Others {
 		implies := func(g *facts.Guard) bool { return g.Implies(other) }

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/decide/claim"
 	"molly/internal/output/summary"
 	"molly/internal/spec/roles"
@@ -110,9 +112,15 @@ func (t *Table) definitions() (list []string) {
 	return list
 }
 
-// meaning states the verdict of a cell with its claim.
+// meaning states the verdict of a cell with its claim, or with the property that it violates.
 func (t *Table) meaning(c Cell) string {
 	switch {
+	case c.Verdict == Counterexample && c.Failure != nil:
+		property := decide.ViolatedProperty(c.Failure.Subject.Program, c.Failure.Violated)
+		if name, err := strconv.Unquote(property); err == nil {
+			property = "“" + name + "”"
+		}
+		return "counterexample to " + property
 	case !c.Verdict.passes():
 		return string(c.Verdict)
 	case c.Claim.IsProved():
