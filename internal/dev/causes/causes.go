@@ -97,6 +97,8 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 	c.absences(ctx)
 	c.waitClaims()
 	c.stores()
+	c.forgotten()
+	c.periods()
 	c.locations()
 	c.figures(ctx)
 	if e.Closure != nil {
