@@ -23,6 +23,7 @@ func (s *Story) Closure() *Story {
 		c.withholders = nil
 	}
 	c.closure = c.ancestors()
+	maps.Copy(c.closure, c.withCauses(c.refusedWrites()))
 	c.addEffects()
 	c.addRemainder()
 	maps.DeleteFunc(c.closure, func(step *Step, _ bool) bool {
@@ -91,6 +92,42 @@ func (s *Story) renewals() (causes []Cause) {
 		}
 	}
 	return causes
+}
+
+// refusedWrites returns the refusals without which a step of the closure might not have happened: the last one of
+// each relation whose absence that step reads. No cause leads to them, because the tuple has never held.
+func (s *Story) refusedWrites() []*Step {
+	var refusals []*Step
+	for _, m := range s.Slice {
+		for _, step := range m.Steps {
+			if step.Kind == Refusal && step.Guard != nil && !step.Guard.Keeps && s.Index.Stored[step.Tuple.Relation] {
+				refusals = append(refusals, step)
+			}
+		}
+	}
+	last := map[state]*Step{}
+	for _, refusal := range refusals {
+		readsAbsence := func(step *Step) bool {
+			return s.closure[step] && step.Node == refusal.Node && step.Time > refusal.Time &&
+				!s.Index.Has(facts.At(refusal.Tuple, step.Time)) && s.Index.negates(step, refusal.Tuple.Relation)
+		}
+		if slices.ContainsFunc(s.Steps, readsAbsence) {
+			last[state{node: refusal.Node, relation: refusal.Tuple.Relation}] = refusal
+		}
+	}
+	return slices.Collect(maps.Values(last))
+}
+
+// negates reports whether the rules of a step have a negated premise that depends on a relation within the round.
+func (x *Index) negates(step *Step, relation datalog.RelID) bool {
+	var negated []datalog.RelID
+	for _, f := range x.readsOf(step).firings.List() {
+		for _, pattern := range f.bindings[0].Negated() {
+			negated = append(negated, pattern.Relation)
+		}
+	}
+	isView := func(r *datalog.Rule, _ *datalog.Literal) bool { return x.IsView(r.Head.Relation) }
+	return negated != nil && x.Program.Cone(negated, isView)[relation]
 }
 
 // changedState returns the relations that the closure changes, at each node.

@@ -20,8 +20,9 @@ func closureOf(t *testing.T, spec string, eot, eff int) (whole, closed *story.St
 
 func TestClosures(t *testing.T) {
 	for spec, texts := range map[string]string{
-		"order":   "order(number 1)|receipt|timeout|shipped(number 2)|not shown|!book_ok|!times_out|!in round",
-		"version": "keeps page(version 1, x)|!outdated",
+		"order":       "order(number 1)|receipt|timeout|shipped(number 2)|not shown|!book_ok|!times_out|!in round",
+		"unseen_lock": "copy(a)|ignores",
+		"version":     "keeps page(version 1, x)|!outdated",
 	} {
 		_, closed := closureOf(t, spec, 8, 4)
 		chart, isShort := figure.Closure(closed, column)
