@@ -57,8 +57,8 @@ type writer interface {
 }
 
 // Report writes a directory whose index.html shows a verdict and its executions, and needs no
-// server. The directory is written atomically. It may replace an earlier report; any other content
-// returns an *atomicfile.Refused.
+// server. The files appear when all are written. They may replace an earlier report; any other
+// content returns an *atomicfile.Refused.
 //
 // If the context ends, the page has the executions written so far, as the result records. Otherwise
 // it fails like Run.

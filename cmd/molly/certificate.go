@@ -28,26 +28,14 @@ type certificate struct {
 	// further has the proofs by which the result covers late messages. The file lacks them.
 	further []prove.NetworkProof
 	err     error // why no certificate was written
+	// unwritable means that err is from the file system, and not a limit of the result.
+	unwritable bool
 }
 
 // register adds --certificate.
 func (c *certificate) register(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&c.file, "certificate", "", "write a certificate of the verdict to `FILE`, for molly check-certificate")
 	cli.Writes(cmd.Flags(), "certificate", atomicfile.Certificate)
-}
-
-// validate checks, before any work is done, that the file can be written.
-func (c *certificate) validate() error { return canWrite("certificate", c.file) }
-
-// canWrite returns a usage error if the file that a flag names cannot be written. It accepts "".
-func canWrite(flag, file string) error {
-	if file == "" {
-		return nil
-	}
-	if err := atomicfile.Writable(file); err != nil {
-		return usageError("--%s %s: %v", flag, quote(file), err)
-	}
-	return nil
 }
 
 // write generates and writes the certificate of a verdict. It records errors in c.err, and returns
@@ -107,6 +95,15 @@ func (c *certificate) writeProof(e *session, r *prove.Result) {
 // save writes the file. After an error, the verdict is still printed.
 func (c *certificate) save(file []byte) {
 	c.bytes, c.err = len(file), atomicfile.Write(c.file, atomicfile.Certificate, file)
+	c.unwritable = c.err != nil
+}
+
+// ended is like the function ended, but reports a failed write, which not every format prints.
+func (c *certificate) ended(code int) error {
+	if c.unwritable && code == exitUsage {
+		return usageError("--certificate: %v", c.err)
+	}
+	return ended(code)
 }
 
 // withhold reports whether a certificate would overstate the result, and records why.

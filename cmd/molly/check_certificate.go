@@ -88,9 +88,6 @@ func (t *tool) checkCertificateCommand() *cobra.Command {
 }
 
 func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name string, files []string) error {
-	if err := cmp.Or(canWrite("cnf", k.cnf), canWrite("lrat", k.lrat)); err != nil {
-		return err
-	}
 	stored, err := readStored(name)
 	if err != nil {
 		return err // an unreadable certificate is bad input, even if its fields contradict each other

@@ -16,6 +16,7 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/dedalus/datalog"
+	"molly/internal/base/atomicfile"
 	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
@@ -165,6 +166,14 @@ func (t *tool) drawFigure(outer *cobra.Command, lines []storedLine, redirected b
 	}
 	if unsafe != nil && slices.ContainsFunc(targets, func(to format.Target) bool { return to.Format.Name == "tikz" }) {
 		return unsafe
+	}
+	for _, path := range f.figure.Outputs { // PrepareOutputs has seen only those of the command line
+		if path == "-" {
+			continue
+		}
+		if err := atomicfile.Writable(path); err != nil {
+			return usageError("-o %s: %v", quote(path), err)
+		}
 	}
 	return t.draw(c, f, files)
 }

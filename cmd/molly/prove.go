@@ -145,7 +145,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	}
 	start := time.Now()
 	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)
-	if err := cmp.Or(err, f.certificate.validate()); err != nil {
+	if err != nil {
 		return err
 	}
 	if err := f.certificate.checkClaims(e); err != nil {
@@ -174,7 +174,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	if err == nil && f.verbose && !f.sources.json {
 		err = text.Searches(&e.Out, t.trace)
 	}
-	return cmp.Or(err, ended(code))
+	return cmp.Or(err, f.certificate.ended(code))
 }
 
 // newAttempt completes the options of the search, and shows its progress until end is called.
@@ -229,6 +229,8 @@ func (f *proveFlags) code(ctx context.Context, proof text.Proof) int {
 	switch {
 	case errors.Is(context.Cause(ctx), context.Canceled):
 		return exitInterrupted
+	case f.certificate.unwritable:
+		return exitUsage
 	case proof.Verdict == prove.Counterexample:
 		return exitCounterexample
 	case !proof.Grade().Passes(), f.certificate.err != nil:

@@ -181,11 +181,11 @@ func (f *pageFlag) validate() error {
 	if f.dir == "" {
 		return nil
 	}
-	known := pages.IsReport
+	layout := pages.Layout
 	if f.prototype {
-		known = prototype.IsFolder
+		layout = prototype.Layout
 	}
-	if err := atomicfile.Check(f.dir, known); err != nil {
+	if err := layout.Check(f.dir); err != nil {
 		return usageError("%s %v", f.name, err)
 	}
 	return nil

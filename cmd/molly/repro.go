@@ -61,6 +61,7 @@ func (t *tool) reproCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVarP(&f.dir, "output", "o", "", "also write the page, tables and plots to `dir`")
+	cli.Writes(c.Flags(), "output", cli.Directory)
 	process.MemoryFlag(c)
 	process.TimeFlag(c)
 	c.Flags().DurationVar(&f.limit, "for", 120*time.Second, "`time` limit for each search and sweep")
@@ -69,6 +70,7 @@ func (t *tool) reproCommand() *cobra.Command {
 		"demi: limit each of the paper's minimization methods to `N` executions")
 	f.plot.Register(c, "the figure's plot")
 	f.page.register(c, "the executions of each program")
+	cli.Writes(c.Flags(), "report", cli.Directory) // the reports are its subdirectories
 	return c
 }
 

@@ -50,7 +50,7 @@ type tableRun struct {
 }
 
 func (r *tableRun) run(c *cobra.Command) error {
-	if err := cmp.Or(checkBounds(c), r.certificate.validate()); err != nil {
+	if err := checkBounds(c); err != nil {
 		return err
 	}
 	r.trace = &worktrace.Trace{}
@@ -81,7 +81,7 @@ func (r *tableRun) run(c *cobra.Command) error {
 	}
 	shown, cancel := process.Late(ctx)
 	defer cancel()
-	return cmp.Or(r.print(shown), ended(r.code(context.Cause(ctx))))
+	return cmp.Or(r.print(shown), r.certificate.ended(r.code(context.Cause(ctx))))
 }
 
 // prepare creates the table, so that an invalid value is reported before any search.
@@ -208,6 +208,8 @@ func (r *tableRun) code(cause error) int {
 	switch verdict := r.table.Verdict(); {
 	case errors.Is(cause, context.Canceled):
 		return exitInterrupted
+	case r.certificate.unwritable:
+		return exitUsage
 	case verdict == grid.Counterexample:
 		return exitCounterexample
 	case verdict == grid.Inconclusive, r.certificate.err != nil:

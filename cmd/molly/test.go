@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"regexp"
 	"runtime"
@@ -81,6 +80,7 @@ func (t *tool) testCommand() *cobra.Command {
 	cli.Writes(flags, "junit", atomicfile.JUnit)
 	flags.StringVar(&f.certificates, "certificates", "",
 		"write a certificate for each verdict under `dir`, for molly check-certificate")
+	cli.Writes(flags, "certificates", cli.Directory)
 	f.baseline.register(c)
 	f.exec.Register(c)
 	flagvalue.Complete(c, "timeout-each")
@@ -96,13 +96,8 @@ func (f *testFlags) validate(o cli.Output) error {
 		return usageError("--timeout-each %v: must be positive", f.each)
 	case f.junit == "-" && o.Format != cli.Text:
 		return usageError("--junit - and --format both write to standard output: give --junit a file name")
-	case f.junit != "-" && canWrite("junit", f.junit) != nil:
-		return canWrite("junit", f.junit)
 	}
-	if info, err := os.Stat(f.certificates); f.certificates != "" && err == nil && !info.IsDir() {
-		return usageError("--certificates %s: not a directory", quote(f.certificates))
-	}
-	return canWrite("save-baseline", f.baseline.save)
+	return nil
 }
 
 func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {

@@ -161,7 +161,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err == nil && f.verbose && t.Output.Format == cli.Text {
 		err = text.Searches(&t.Out, t.trace)
 	}
-	return cmp.Or(err, ended(code))
+	return cmp.Or(err, r.certificate.ended(code))
 }
 
 // showsWitnesses reports whether the output of a proof has the runs that reach its claims, or depends on them.
@@ -178,7 +178,7 @@ func (f *verifyFlags) checkCombinations() error {
 	if f.options.NoMinimize && (f.options.All || f.allRounds) {
 		return usageError("--no-minimize cannot be combined with --all or --all-rounds")
 	}
-	if err := cmp.Or(f.certificate.validate(), f.picture.Validate(), f.page.validate()); err != nil {
+	if err := cmp.Or(f.picture.Validate(), f.page.validate()); err != nil {
 		return err
 	}
 	if err := f.against.implyAsWritten(f.sources, !f.options.All); err != nil {
@@ -332,6 +332,8 @@ func (r *report) code(ctx context.Context) int {
 	switch grade := r.verdict.Grade(); {
 	case errors.Is(context.Cause(ctx), context.Canceled):
 		return exitInterrupted
+	case r.certificate.unwritable:
+		return exitUsage
 	case grade == verify.GradeViolated:
 		return exitCounterexample
 	case !grade.Passes(), r.certificate.err != nil:

@@ -164,9 +164,11 @@ func (c *Clause) stopped(err error) *Problem {
 	p := s.locate()
 	expected, hint := s.sugar()
 	p.Message = fmt.Sprintf("expected %s, found %s", cmp.Or(expected, s.expected()), s.found())
-	p.Hint, p.Fixes = s.dedalusDialect()
-	if p.Hint != "" {
-		return p
+	for _, guess := range []func() (string, []Fix){s.pasted, s.dedalusDialect} {
+		p.Hint, p.Fixes = guess()
+		if p.Hint != "" {
+			return p
+		}
 	}
 	p.Hint = hint
 	if hint == "" {

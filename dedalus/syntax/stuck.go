@@ -78,6 +78,8 @@ func (s stuck) found() string {
 		return "the end of the file"
 	case t.Type == Other && strings.Contains(typographicQuotes, t.Value):
 		return "the typographic quote " + t.Value
+	case isTypographicDash(t):
+		return describeDash(t)
 	case t.Type == Other && (t.Value[0] < ' ' || t.Value[0] > '~'):
 		return fmt.Sprintf("the character %U", []rune(Prefix(t.Value, 1))[0])
 	default:

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"molly/internal/base/lazy"
 )
 
 // Creating a directory fails if its parent is missing or is a file.
@@ -17,30 +19,28 @@ func TestNoParent(t *testing.T) {
 	}
 	for _, path := range []string{filepath.Join(top, "missing", "page"), filepath.Join(file, "page")} {
 		var refused *Refused
-		if err := Check(path, never); !errors.As(err, &refused) || !strings.Contains(refused.Why, "no such directory:") {
+		if err := anyFiles.Check(path); !errors.As(err, &refused) || !strings.Contains(refused.Why, "no such directory:") {
 			t.Errorf("%s: %v", path, err)
 		}
 	}
-	if err := Check(filepath.Join(top, "page"), never); err != nil {
+	if err := anyFiles.Check(filepath.Join(top, "page")); err != nil {
 		t.Error(err)
 	}
 }
 
-func never(string, []string) bool { return false }
+var anyFiles = &Layout{Index: "index", Kind: Any, Others: lazy.Regexp(``)}
 
 // A directory appears only when finished, replaces a recognized one, and leaves no temporary files.
 func TestFolder(t *testing.T) {
 	top := t.TempDir()
 	path := filepath.Join(top, "out")
-	known := func(folder string, names []string) bool {
-		return folder == path && len(names) == 1 && names[0] == "sub"
-	}
+	known := &Layout{Index: "index", Kind: Any, Others: lazy.Regexp(`^sub/(file)?$`)}
 	for _, content := range []string{"first", "second"} {
 		f, err := Create(path, known)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := f.Write("sub/file", []byte(content)); err != nil {
+		if err := errors.Join(f.Write("index", nil), f.Write("sub/file", []byte(content))); err != nil {
 			t.Fatal(err)
 		}
 		if before, _ := os.ReadFile(filepath.Join(path, "sub", "file")); string(before) == content {
@@ -64,8 +64,11 @@ func TestFolder(t *testing.T) {
 	if entries, err := os.ReadDir(top); err != nil || len(entries) != 1 {
 		t.Errorf("left behind: %v, %v", entries, err)
 	}
+	if names := namesIn(t, path); len(names) != 2 {
+		t.Errorf("left behind: %q", names)
+	}
 	var refused *Refused
-	if _, err := Create(path, never); !errors.As(err, &refused) {
+	if _, err := Create(path, &Layout{Index: "index", Kind: Any}); !errors.As(err, &refused) {
 		t.Errorf("a folder that is not known is replaced: %v", err)
 	}
 }
@@ -159,7 +162,7 @@ func TestErrorsNameTheFinalPath(t *testing.T) {
 	check("Write in a missing directory", Write(missing, Any, nil), missing)
 
 	out := filepath.Join(top, "out")
-	f, err := Create(out, never)
+	f, err := Create(out, anyFiles)
 	if err != nil {
 		t.Fatal(err)
 	}

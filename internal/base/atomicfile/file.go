@@ -1,6 +1,6 @@
-// Package atomicfile writes Molly's output files and directories. A write is atomic, obeys the
-// umask and symbolic links, keeps an existing mode and owner, and replaces only earlier output of
-// the same kind.
+// Package atomicfile writes Molly's output files and directories. A write obeys the umask and
+// symbolic links, keeps an existing mode and owner, and replaces only earlier output of the same
+// kind. Unfinished output never has the final name.
 package atomicfile
 
 import (
@@ -16,24 +16,6 @@ import (
 type Refused struct{ Path, Why string }
 
 func (e *Refused) Error() string { return fmt.Sprintf("%s: %s", e.Path, e.Why) }
-
-// Writable returns an error if Write would fail because the path is a directory, its name is too
-// long, or its directory does not exist.
-func Writable(path string) error {
-	switch info, err := os.Stat(path); {
-	case err == nil && info.IsDir():
-		return errors.New("not a regular file")
-	case err == nil:
-		return nil
-	case errors.Is(err, syscall.ENAMETOOLONG):
-		return syscall.ENAMETOOLONG
-	}
-	folder := filepath.Dir(path)
-	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
-		return fmt.Errorf("no such directory: %s", folder)
-	}
-	return nil
-}
 
 // InPlace reports whether a path is a pipe, a device or a standard stream, which a write does not replace.
 func InPlace(path string) bool {
@@ -90,8 +72,8 @@ func (k *Kind) Check(path string) error {
 	return nil
 }
 
-// Write writes a file of a kind, unless [Kind.Check] refuses the path. A pipe or device, such as
-// /dev/stdout, is written in place.
+// Write writes a file of a kind, unless [Kind.Check] refuses the path. A mounted file, a pipe
+// or a device, such as /dev/stdout, is written in place.
 func Write(path string, kind *Kind, content []byte) error {
 	if err := kind.Check(path); err != nil {
 		return err
@@ -109,7 +91,13 @@ func Write(path string, kind *Kind, content []byte) error {
 	if err != nil {
 		return err
 	}
-	return Blame(path, replaceAnyName(target, content))
+	err = replaceAnyName(target, content)
+	// A file that is a mount point cannot be renamed over. Any stands for sources too, which a
+	// failed write in place would destroy.
+	if errors.Is(err, syscall.EBUSY) && kind != Any {
+		return os.WriteFile(path, content, 0o666)
+	}
+	return Blame(path, err)
 }
 
 // replaceAnyName is replace for a name of any valid length. The libraries extend the name for their

@@ -12,6 +12,9 @@ import (
 // lockSuffix ends the name of a lock file.
 const lockSuffix = ".lock"
 
+// lockAccess opens a lock file for writing, because NFS grants no exclusive lock otherwise.
+const lockAccess = os.O_RDWR
+
 // Lock waits until no other process holds the lock of a file, so that the caller can read the file
 // and replace it without losing a concurrent update. The file need not exist.
 func Lock(path string) (unlock func(), err error) {
@@ -31,9 +34,14 @@ func Lock(path string) (unlock func(), err error) {
 // excludes no other process.
 func acquire(name string) (release func(), err error) {
 	for {
-		lock := flock.New(name, flock.SetPermissions(0o666))
+		lock, err := waitFor(name, lockAccess)
+		if errors.Is(err, fs.ErrPermission) { // the lock file of another user
+			if shared, failed := waitFor(name, os.O_RDONLY); failed == nil {
+				lock, err = shared, nil
+			}
+		}
 		release = func() { removeLock(lock) }
-		if err := lock.Lock(); errors.Is(err, errors.ErrUnsupported) || errors.Is(err, syscall.ENOLCK) {
+		if errors.Is(err, errors.ErrUnsupported) || errors.Is(err, syscall.ENOLCK) {
 			return release, nil
 		} else if err != nil {
 			return nil, err
@@ -47,6 +55,16 @@ func acquire(name string) (release func(), err error) {
 			return nil, err
 		}
 	}
+}
+
+// waitFor opens or creates a lock file with an access mode, and locks it.
+func waitFor(name string, access int) (*flock.Flock, error) {
+	lock := flock.New(name, flock.SetFlag(os.O_CREATE|access), flock.SetPermissions(0o666))
+	err := lock.Lock()
+	if errno, bare := err.(syscall.Errno); bare {
+		err = &fs.PathError{Op: "lock", Path: name, Err: errno}
+	}
+	return lock, err
 }
 
 // isCurrent reports whether a held lock is on the file at its path. The previous holder may have
@@ -65,7 +83,7 @@ func isCurrent(lock *flock.Flock) (bool, error) {
 
 // acquireOrphan locks an existing lock file if its holder has died. Otherwise it returns nil.
 func acquireOrphan(name string) (release func()) {
-	lock := flock.New(name, flock.SetFlag(os.O_RDWR))
+	lock := flock.New(name, flock.SetFlag(lockAccess))
 	if locked, _ := lock.TryLock(); !locked { // after an error, the holder may be alive
 		return nil
 	}

@@ -52,7 +52,7 @@ func TestLockLosesNoUpdate(t *testing.T) {
 func TestCreateRemovesOrphans(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "out")
-	running, err := Create(path, never)
+	running, err := Create(path, anyFiles)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +65,7 @@ func TestCreateRemovesOrphans(t *testing.T) {
 	if err := os.WriteFile(orphan+lockSuffix, nil, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	next, err := Create(path, never)
+	next, err := Create(path, anyFiles)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,6 +4,7 @@ package atomicfile
 
 import (
 	"io/fs"
+	"os"
 	"path/filepath"
 	"syscall"
 
@@ -27,7 +28,7 @@ func replace(path string, content []byte, old fs.FileInfo) error {
 	}
 	defer file.Cleanup()
 	if old != nil {
-		keepOwner(file, old)
+		keepOwner(file.Chown, old)
 	}
 	if _, err := file.Write(content); err != nil {
 		return err
@@ -35,13 +36,26 @@ func replace(path string, content []byte, old fs.FileInfo) error {
 	return file.CloseAtomicallyReplace()
 }
 
-// keepOwner gives a file the owner and group of another, as far as the user is permitted to.
-func keepOwner(file *renameio.PendingFile, old fs.FileInfo) {
+// keepOwner sets the owner and group of old with chown, as far as the user is permitted to.
+func keepOwner(chown func(uid, gid int) error, old fs.FileInfo) {
 	stat, ok := old.Sys().(*syscall.Stat_t)
 	if !ok {
 		return
 	}
-	if err := file.Chown(int(stat.Uid), int(stat.Gid)); err != nil {
-		_ = file.Chown(-1, int(stat.Gid)) // only root can set the owner, but a member can set the group
+	if err := chown(int(stat.Uid), int(stat.Gid)); err != nil {
+		_ = chown(-1, int(stat.Gid)) // only root can set the owner, but a member can set the group
 	}
+}
+
+// keepOwnerBelow is keepOwner for a directory and its entries at any depth.
+func keepOwnerBelow(dir string, old fs.FileInfo) {
+	root, err := os.OpenRoot(dir) // the new owner could otherwise redirect the walk with a link
+	if err != nil {
+		return
+	}
+	defer root.Close()
+	_ = fs.WalkDir(root.FS(), ".", func(name string, _ fs.DirEntry, _ error) error { // the function never fails
+		keepOwner(func(uid, gid int) error { return root.Lchown(name, uid, gid) }, old)
+		return nil
+	})
 }

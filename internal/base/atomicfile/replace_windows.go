@@ -12,3 +12,6 @@ import (
 func replace(path string, content []byte, _ fs.FileInfo) error {
 	return atomic.WriteFile(path, bytes.NewReader(content))
 }
+
+// keepOwnerBelow does nothing, because on Windows a file inherits the ACL of its directory.
+func keepOwnerBelow(string, fs.FileInfo) {}

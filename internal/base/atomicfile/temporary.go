@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"molly/internal/base/lazy"
 )
 
 const (
@@ -13,6 +15,8 @@ const (
 	maxStem = 200
 	// randomLength is the number of random characters that end a temporary name.
 	randomLength = 10
+	// stagingName is the name from which the temporary names inside an output directory derive.
+	stagingName = "output"
 )
 
 // hiddenStem returns the beginning of the names of a path's temporary files, which lie beside it.
@@ -26,6 +30,11 @@ func hiddenStem(path string) string {
 
 // temporaryName returns an unused name beside a path.
 func temporaryName(path string) string { return hiddenStem(path) + rand.Text()[:randomLength] }
+
+// isTemporary reports whether an entry of an output directory belongs to a running or killed process.
+func isTemporary(name string) bool { return temporaryInside().MatchString(name) }
+
+var temporaryInside = lazy.Regexp(`^\.` + stagingName + `\.molly(-\d+|\.lock|[A-Z2-7]{10}(\.lock|\.old)?)$`)
 
 // removeOrphans removes the temporary directories that killed processes have left beside a path.
 // It ignores errors, because no output depends on it.

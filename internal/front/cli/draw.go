@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"molly/internal/base/atomicfile"
 	"molly/internal/front/flagvalue"
 	"molly/viz/format"
 	"molly/viz/scene"
@@ -61,18 +60,13 @@ func (v numberOrLength) Set(text string) error {
 // Style returns the style of the diagram.
 func (f *DrawFlag) Style() scene.Style { return scene.Style{Width: f.width.Points} }
 
-// Validate parses the file names, and checks before the search that they can be written.
+// Validate parses the file names.
 func (f *DrawFlag) Validate() (err error) {
 	if !f.Requested() && f.Height.Points > 0 {
 		return Usagef("--height requires --draw")
 	}
 	if f.targets, err = format.Targets(f.paths, "svg"); err != nil {
 		return Usagef("--draw %v", err)
-	}
-	for _, path := range f.paths {
-		if err := atomicfile.Writable(path); err != nil && path != "-" {
-			return Usagef("--draw %s: %v", path, err)
-		}
 	}
 	return nil
 }

@@ -24,16 +24,20 @@ import (
 const writesAnnotation = "molly_writes"
 
 // ReportDirectory is the kind of a flag that names a directory which is replaced as a whole.
-// atomicfile.Check protects its content.
+// The command checks it with the [atomicfile.Layout] that it will write.
 var ReportDirectory = &atomicfile.Kind{Name: "a report", Owns: atomicfile.New.Owns}
+
+// Directory is the kind of a flag that names a directory to which the command adds files. The
+// command creates it, and atomicfile.Write checks each file.
+var Directory = &atomicfile.Kind{Name: "a directory", Owns: atomicfile.New.Owns}
 
 var outputKinds = []*atomicfile.Kind{
 	atomicfile.Trace, atomicfile.Certificate, atomicfile.JUnit, atomicfile.TestBaseline, atomicfile.PerfBaseline,
-	atomicfile.CNF, atomicfile.LRAT, format.Figure, ReportDirectory,
+	atomicfile.CNF, atomicfile.LRAT, format.Figure, ReportDirectory, Directory,
 }
 
 // Writes declares that a flag names output files of a kind. [Tool.Execute] then refuses a file
-// that must be kept before the command starts, and reports a stale one after it ends.
+// that cannot be written or must be kept before the command starts, and reports a stale one after it ends.
 func Writes(flags *pflag.FlagSet, name string, kind *atomicfile.Kind) {
 	if err := flags.SetAnnotation(name, writesAnnotation, []string{kind.Name}); err != nil || !slices.Contains(outputKinds, kind) {
 		panic("invalid output flag --" + name)
@@ -88,8 +92,8 @@ func namedFiles(c *cobra.Command) (outputs []outputFile, inputs []string) {
 	return outputs, inputs
 }
 
-// PrepareOutputs refuses the output files of a parsed command that must not be replaced. It then
-// retracts an earlier JUnit report, so that not even a killed process leaves a pass behind.
+// PrepareOutputs refuses the outputs of a parsed command that cannot be written or must not be
+// replaced. It then retracts an earlier JUnit report, so that not even a killed process leaves a pass behind.
 func (t *Tool) PrepareOutputs(c *cobra.Command) error {
 	if c.Flags().Changed("campaign-id") {
 		return nil // the command only prints a hash
@@ -98,6 +102,9 @@ func (t *Tool) PrepareOutputs(c *cobra.Command) error {
 	for i, o := range outputs {
 		if err := o.check(inputs, outputs[:i]); err != nil {
 			return err
+		}
+		if err := o.writable(outputs); err != nil {
+			return Usagef("%v: %v", o, err)
 		}
 	}
 	for i, o := range outputs {
@@ -112,8 +119,41 @@ func (t *Tool) PrepareOutputs(c *cobra.Command) error {
 	return nil
 }
 
+func (o outputFile) isDirectory() bool { return o.kind == ReportDirectory || o.kind == Directory }
+
+// writable returns an error if the output cannot be written together with all outputs of the command.
+func (o outputFile) writable(all []outputFile) error {
+	for _, other := range all {
+		if other.kind == ReportDirectory && other.flag != o.flag && isWithin(o.path, other.path) {
+			return fmt.Errorf("the directory of %s can hold only the report; choose another name", other.flag)
+		}
+	}
+	switch o.kind {
+	case ReportDirectory:
+		return nil
+	case Directory:
+		return atomicfile.WritableDirectory(o.path)
+	}
+	parent := filepath.Dir(o.path)
+	if slices.ContainsFunc(all, func(dir outputFile) bool { return dir.kind == Directory && isWithin(dir.path, parent) }) {
+		if err := os.MkdirAll(parent, 0o777); err != nil { // the command may create it only after this file
+			return err
+		}
+	}
+	return atomicfile.Writable(o.path)
+}
+
+// isWithin reports whether a path is a directory's own or lies below it. It does not follow links.
+func isWithin(path, dir string) bool {
+	path, errPath := filepath.Abs(path)
+	dir, errDir := filepath.Abs(dir)
+	relative, err := filepath.Rel(dir, path)
+	return cmp.Or(errPath, errDir, err) == nil && filepath.IsLocal(relative)
+}
+
+// check refuses a file that must be kept.
 func (o outputFile) check(inputs []string, others []outputFile) error {
-	if info, err := os.Stat(o.path); o.kind == ReportDirectory || (err == nil && !info.Mode().IsRegular()) {
+	if info, err := os.Stat(o.path); o.isDirectory() || (err == nil && !info.Mode().IsRegular()) {
 		return nil
 	}
 	stored := atomicfile.Stored(o.path)
@@ -136,15 +176,16 @@ func (o outputFile) check(inputs []string, others []outputFile) error {
 	return err
 }
 
-func earlierOutput(o outputFile) fs.FileInfo {
+// content returns the file that each write of the output replaces.
+func (o outputFile) content() string {
 	if o.kind == ReportDirectory {
-		if _, err := os.Stat(filepath.Join(o.path, "index.html")); err != nil {
-			return nil
-		}
-		info, _ := os.Stat(o.path) // nil after an error
-		return info
+		return filepath.Join(o.path, "index.html")
 	}
-	if info := atomicfile.Stored(o.path); info != nil && info.Size() > 0 {
+	return o.path
+}
+
+func earlierOutput(o outputFile) fs.FileInfo {
+	if info := atomicfile.Stored(o.content()); info != nil && info.Size() > 0 {
 		return info
 	}
 	return nil
@@ -171,7 +212,7 @@ func (t *Tool) staleOutputs() []outputFile {
 	if outputs == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(*outputs), func(o outputFile) bool { return !atomicfile.Unchanged(o.path, o.earlier) })
+	return slices.DeleteFunc(slices.Clone(*outputs), func(o outputFile) bool { return !atomicfile.Unchanged(o.content(), o.earlier) })
 }
 
 // ReportStaleOutputs keeps the outputs that a command did not write from looking current.

@@ -91,9 +91,6 @@ func (x *Explore) space(s Subject) (*explore.Space, error) {
 			return nil, fmt.Errorf("--%s %d: must not be negative", flag, n)
 		}
 	}
-	if err := checkOutput(x.Output); err != nil {
-		return nil, fmt.Errorf("-o %s: %w", x.Output, err)
-	}
 	p := &explore.Space{System: s.System, Ordered: x.ordered, Lockstep: x.lockstep, Drops: x.drops, Duplicates: x.duplicates}
 	for _, text := range x.externals {
 		a, err := script.Outside(s.System, text)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"molly/explore/fuzz"
+	"molly/internal/base/atomicfile"
 	"molly/internal/base/numeral"
 	"molly/node"
 	"molly/node/trace"
@@ -55,7 +56,7 @@ type Found struct {
 // the context ends first, or if something fails after a violation was found.
 func (s Subject) Fuzz(ctx context.Context, o Fuzz) (*Found, error) {
 	if o.Save != "" {
-		if err := prepareDirectory(o.Save); err != nil {
+		if err := atomicfile.MakeDirectory(o.Save); err != nil {
 			return nil, fmt.Errorf("--save: %w", err)
 		}
 	}

@@ -48,6 +48,7 @@ func (f *FuzzFlags) Register(flags *pflag.FlagSet) {
 	flags.DurationVar(&o.Time, "time", 0, "start no new run after this `time`, such as 30s or 10m")
 	flags.IntVar(&o.Until, "until", 1, "stop after `N` distinct violations (0: never)")
 	flags.StringVar(&o.Save, "save", "", "save a trace of each violation in `dir`")
+	cli.Writes(flags, "save", cli.Directory)
 	flags.BoolVar(&o.All, "all", false, "with --save, keep every failing run, not only the shortest")
 	flags.StringVar(&f.junit, "junit", "", "write a JUnit XML report to `file`")
 	cli.Writes(flags, "junit", atomicfile.JUnit)
@@ -140,9 +141,6 @@ func (f *FuzzFlags) options(s Subject) (Fuzz, error) {
 	o := f.fuzz
 	if o.Runs < 0 || o.Until < 0 || o.Time < 0 || (f.flags.Changed("runs") && o.Runs == 0) || (f.flags.Changed("time") && o.Time == 0) {
 		return o, errors.New("--runs and --time must be positive, and --until must not be negative")
-	}
-	if err := writable("junit", f.junit); err != nil {
-		return o, err
 	}
 	if o.All && o.Save == "" && !f.shard.Given() {
 		return o, errors.New("--all requires --save")

@@ -2,23 +2,11 @@ package command
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	"molly/explore/replay"
 	"molly/internal/output/junit"
 )
-
-// writable checks, before any work is done, that the file named by a flag can be written.
-func writable(flag, file string) error {
-	if file == "" {
-		return nil
-	}
-	if err := checkOutput(file); err != nil {
-		return fmt.Errorf("--%s %s: %w", flag, file, err)
-	}
-	return nil
-}
 
 // junit writes the result as a JUnit report.
 func (f *Found) junit(name string) error {

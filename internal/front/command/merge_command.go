@@ -1,7 +1,6 @@
 package command
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -56,9 +55,11 @@ func (s *Set) mergeCommand() *cobra.Command {
 	m.flags = c.Flags()
 	s.RegisterFormat(c, &m.JSON)
 	m.flags.StringVar(&m.Save, "save", "", "save the traces in `dir`")
+	cli.Writes(m.flags, "save", cli.Directory)
 	m.flags.StringVar(&m.JUnit, "junit", "", "fuzz, test: write a JUnit XML report to `file`")
 	cli.Writes(m.flags, "junit", atomicfile.JUnit)
 	m.flags.StringVar(&m.report, "report", "", "perf: write the traces and a web page to `dir`")
+	cli.Writes(m.flags, "report", cli.Directory)
 	m.flags.StringVar(&m.saveBaseline, "save-baseline", "", "perf: write a baseline to `file`")
 	cli.Writes(m.flags, "save-baseline", atomicfile.PerfBaseline)
 	m.Draw.Register(c, "perf's default plot or live's first failure")
@@ -83,7 +84,7 @@ func (s *Set) mergeShards(m *Merge, names []string) (err error) {
 	if len(s.given(nil)) > 0 {
 		return errors.New("merge takes no target flags: the shards record the target")
 	}
-	if err := cmp.Or(writable("junit", m.JUnit), m.Draw.Validate()); err != nil {
+	if err := m.Draw.Validate(); err != nil {
 		return err
 	}
 	switch m.Set, err = shardfile.Open(s.Context(), names); {

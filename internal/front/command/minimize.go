@@ -88,9 +88,6 @@ func (m *Minimize) options() (reduce.Options, error) {
 	if m.flags != nil && !m.flags.Changed("exhaust") && o.Exhaust == reduce.DefaultExhaust {
 		o.Exhaust = 0
 	}
-	if err := checkOutput(m.Output); err != nil {
-		return o, fmt.Errorf("-o %s: %w", m.Output, err)
-	}
 	return o, nil
 }
 

@@ -3,7 +3,6 @@ package command
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"iter"
 	"maps"
 	"os"
@@ -52,18 +51,13 @@ func (f *perfFlags) directoryFiles() iter.Seq2[string, *atomicfile.Kind] {
 // prepareOutput reports unusable destinations before the analysis.
 func (f *perfFlags) prepareOutput() error {
 	if dir := f.directory(); dir != "" {
-		if err := prepareDirectory(dir); err != nil {
+		if err := atomicfile.MakeDirectory(dir); err != nil {
 			return err
 		}
 	}
 	for path, kind := range f.directoryFiles() {
 		if err := kind.Check(path); err != nil {
 			return err
-		}
-	}
-	if f.saveBaseline != "" {
-		if err := checkOutput(f.saveBaseline); err != nil {
-			return fmt.Errorf("--save-baseline: %w", err)
 		}
 	}
 	return f.draw.Validate()

@@ -75,7 +75,9 @@ func (f *perfFlags) register(c *cobra.Command) {
 
 	cli.RegisterJSON(c, &f.json)
 	set.StringVar(&f.save, "save", "", "write the model and the slow, good and minimized traces to `dir`")
+	cli.Writes(set, "save", cli.Directory)
 	set.StringVar(&f.report, "report", "", "write those files and a web page with plots to `dir`")
+	cli.Writes(set, "report", cli.Directory)
 	f.draw.Register(c, "a plot")
 	f.draw.RegisterWidth(c)
 	flagvalue.Among(c, &f.plot, "plot", "`name` of the plot for --draw: times, nodes, race, cause1 to cause5, or correlation1 to correlation5", perfview.PlotNames(), perfview.PlotNames()...)

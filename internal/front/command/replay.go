@@ -46,7 +46,7 @@ func (o *Replay) Fits() error {
 	case o.Each < 0:
 		return fmt.Errorf("--timeout-each %v: must be positive", o.Each)
 	}
-	return writable("junit", o.JUnit)
+	return nil
 }
 
 func (o *Replay) readShard(found []string, read func([]string) []replay.File) ([]replay.File, error) {

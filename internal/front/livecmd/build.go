@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly/internal/base/atomicfile"
 	"molly/internal/code/live"
 	"molly/internal/code/live/build"
 	"molly/internal/code/live/cluster"
@@ -70,6 +71,13 @@ func isClusterFile(name string) bool {
 func buildPackages(t *cli.Tool, o build.Options) ([]string, error) {
 	if len(o.Packages) == 0 {
 		o.Packages = []string{"."}
+	}
+	dir := o.Output
+	if dir == "" || strings.HasSuffix(dir, ".wasm") {
+		dir = filepath.Dir(dir)
+	}
+	if err := atomicfile.WritableDirectory(dir); err != nil {
+		return nil, cli.Usagef("-o %s: %v", o.Output, err)
 	}
 	out := &console{stderr: t.Stderr}
 	o.Warn, o.InUse = out.warn, isInUse

@@ -144,6 +144,7 @@ func (f *flags) register(c *cobra.Command) {
 		plan.Faults = defaultFaults
 	}
 	set.StringVar(&f.save, "save", "", "save failing traces and the first inconclusive one in `dir`")
+	cli.Writes(set, "save", cli.Directory)
 	f.draw = &cli.DrawFlag{}
 	f.draw.Register(c, "the first failure")
 	f.draw.RegisterWidth(c)
@@ -152,6 +153,7 @@ func (f *flags) register(c *cobra.Command) {
 	cli.RegisterJSON(c, &f.json)
 
 	set.StringVar(&f.store, "store", "", "write the logs, history, results and plots of each run to `dir`")
+	cli.Writes(set, "store", cli.Directory)
 	set.BoolVar(&f.logStderr, "log-stderr", false, "print the standard error of the nodes")
 	set.BoolVar(&f.logSend, "log-net-send", false, "print each message when it is sent")
 	set.BoolVar(&f.logReceive, "log-net-recv", false, "print each message when it is delivered")

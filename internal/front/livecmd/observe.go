@@ -1,8 +1,6 @@
 package livecmd
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -11,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"molly/internal/base/atomicfile"
 	"molly/internal/code/live"
 	"molly/internal/code/live/search"
 	"molly/internal/front/cli"
@@ -196,16 +195,7 @@ func makeDirs(pairs ...string) error {
 		if dir == "" {
 			continue
 		}
-		err := os.MkdirAll(dir, 0o777)
-		if err == nil {
-			var probe string
-			if probe, err = os.MkdirTemp(dir, ".molly-"); err != nil {
-				err = fmt.Errorf("cannot write to %s: %w", dir, cmp.Or(errors.Unwrap(err), err))
-			} else {
-				err = os.Remove(probe)
-			}
-		}
-		if err != nil {
+		if err := atomicfile.MakeDirectory(dir); err != nil {
 			return fmt.Errorf("%s: %w", flag, err)
 		}
 	}

@@ -176,9 +176,6 @@ func (o *output) validate() (err error) {
 		if o.targets, err = format.Targets([]string{o.lineage}, "svg"); err != nil {
 			return cli.Usagef("--lineage %v", err)
 		}
-		if err := atomicfile.Writable(o.lineage); err != nil && o.lineage != "-" {
-			return cli.Usagef("--lineage %s: %v", o.lineage, err)
-		}
 	}
 	return o.draw.Validate()
 }

@@ -142,13 +142,8 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 	if s.trace.Violation == nil && (s.trace.Gap == "" || s.trace.Config.Simulate) {
 		return errors.New(s.file + ": the trace has no violation")
 	}
-	if o.Output != "" {
-		if !strings.HasSuffix(o.Output, command.LiveExtension) {
-			return fmt.Errorf("-o %s: the name of a live trace must end in %s", o.Output, command.LiveExtension)
-		}
-		if err := atomicfile.Writable(o.Output); err != nil {
-			return fmt.Errorf("-o: %w", err)
-		}
+	if o.Output != "" && !strings.HasSuffix(o.Output, command.LiveExtension) {
+		return fmt.Errorf("-o %s: the name of a live trace must end in %s", o.Output, command.LiveExtension)
 	}
 	c, out := s.trace.Config, &console{stderr: s.tool.Stderr}
 	e, done, err := newEngine(ctx, out, c, s.flags, o.Jobs)

@@ -1,7 +1,6 @@
 package playground
 
 import (
-	"os"
 	"path/filepath"
 
 	"molly/internal/base/atomicfile"
@@ -10,14 +9,16 @@ import (
 // file is the page's file name.
 const file = "index.html"
 
+var layout = &atomicfile.Layout{Index: file, Kind: atomicfile.Satisfying("a playground", isPage)}
+
 // Check returns an error if Write would fail or would overwrite anything but an earlier page. The
 // error is an *atomicfile.Refused or a file system error.
-func Check(folder string) error { return atomicfile.Check(folder, holdsOnlyPage) }
+func Check(folder string) error { return layout.Check(folder) }
 
-// Write atomically creates a directory that contains the page, replacing an earlier page, and
+// Write creates a directory that contains the page, replacing an earlier page, and
 // returns the page's path. It fails like Check.
 func Write(folder string, page []byte) (path string, err error) {
-	f, err := atomicfile.Create(folder, holdsOnlyPage)
+	f, err := atomicfile.Create(folder, layout)
 	if err != nil {
 		return "", err
 	}
@@ -26,13 +27,4 @@ func Write(folder string, page []byte) (path string, err error) {
 		return "", err
 	}
 	return filepath.Join(folder, file), f.Finish()
-}
-
-// holdsOnlyPage reports whether a directory contains a playground page and nothing else.
-func holdsOnlyPage(folder string, names []string) bool {
-	if len(names) != 1 || names[0] != file {
-		return false
-	}
-	text, err := os.ReadFile(filepath.Join(folder, file))
-	return err == nil && isPage(text)
 }

@@ -28,6 +28,7 @@ type Flags struct {
 func (f *Flags) Register(c *cobra.Command, work string) {
 	c.Flags().Var(&f.Shard, "shard", "run only shard `K/N` of the "+work+", such as 2/4")
 	c.Flags().StringVar(&f.Dir, "shard-dir", "", "write the shard's result to `dir`, for merge")
+	cli.Writes(c.Flags(), "shard-dir", cli.Directory)
 	c.Flags().BoolVar(&f.printID, "campaign-id", false,
 		"print a hash of the settings and the target's version, and exit")
 	flagvalue.Complete(c, "shard")

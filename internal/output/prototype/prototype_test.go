@@ -11,16 +11,28 @@ import (
 )
 
 // An output directory is recognized by having runs.json and no unrelated files.
-func TestIsFolder(t *testing.T) {
+func TestLayout(t *testing.T) {
+	const runs = `[{"iteration": 0}]`
 	for _, c := range []struct {
-		names []string
-		is    bool
+		names   []string
+		content string
+		is      bool
 	}{
-		{[]string{"runs.json"}, true}, {[]string{"run_0_spacetime.dot", "runs.json", "run_12_pre_provenance.json", "run_1_provenance.svg"}, true},
-		{nil, false}, {[]string{"run_0_spacetime.dot"}, false}, {[]string{"runs.json", "mine.txt"}, false}, {[]string{"runs.json", "run_x_spacetime.dot"}, false},
+		{[]string{"runs.json"}, runs, true},
+		{[]string{"run_0_spacetime.dot", "runs.json", "run_12_pre_provenance.json", "run_1_provenance.svg"}, runs, true},
+		{[]string{"runs.json"}, `[{"miles": 3}]`, false},
+		{[]string{"run_0_spacetime.dot"}, runs, false},
+		{[]string{"runs.json", "mine.txt"}, runs, false},
+		{[]string{"runs.json", "run_x_spacetime.dot"}, runs, false},
 	} {
-		if IsFolder("", c.names) != c.is {
-			t.Errorf("%q: %v", c.names, !c.is)
+		dir := t.TempDir()
+		for _, name := range c.names {
+			if err := os.WriteFile(filepath.Join(dir, name), []byte(c.content), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := Layout.Check(dir); (err == nil) != c.is {
+			t.Errorf("%q with %s: %v", c.names, c.content, err)
 		}
 	}
 }
@@ -108,7 +120,7 @@ func TestWriter(t *testing.T) {
 	for _, e := range entries {
 		names = append(names, e.Name())
 	}
-	if len(names) != 13 || !IsFolder(path, names) {
+	if len(names) != 13 || Layout.Check(path) != nil {
 		t.Errorf("%q", names)
 	}
 	text, err := os.ReadFile(filepath.Join(path, "runs.json"))

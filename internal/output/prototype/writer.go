@@ -20,26 +20,18 @@ type Writer struct {
 
 // NewWriter starts a directory at a path. The caller must call Close or Abandon.
 func NewWriter(path string) (*Writer, error) {
-	folder, err := atomicfile.Create(path, IsFolder)
+	folder, err := atomicfile.Create(path, Layout)
 	if err != nil {
 		return nil, err
 	}
 	return &Writer{folder: folder}, nil
 }
 
-var files = lazy.Regexp(`^(runs\.json|run_\d+_(spacetime\.(dot|svg)|provenance\.(dot|svg)|(pre|post)_provenance\.json))$`)
-
-// IsFolder reports whether a directory with the given entries is earlier output, which may be
-// replaced.
-func IsFolder(_ string, names []string) bool {
-	runs := false
-	for _, n := range names {
-		if !files().MatchString(n) {
-			return false
-		}
-		runs = runs || n == "runs.json"
-	}
-	return runs
+// Layout recognizes earlier output, which may be replaced.
+var Layout = &atomicfile.Layout{
+	Index:  "runs.json",
+	Kind:   atomicfile.Matching("a list of runs", `^(null\s*$|\[\s*(\]|\{\s*"iteration"))`),
+	Others: lazy.Regexp(`^run_\d+_(spacetime\.(dot|svg)|provenance\.(dot|svg)|(pre|post)_provenance\.json)$`),
 }
 
 // Bytes returns the number of bytes written.

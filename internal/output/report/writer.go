@@ -44,7 +44,7 @@ type entry struct {
 
 // NewWriter starts a page at a path. The caller must call Close or Abandon.
 func NewWriter(path string) (*Writer, error) {
-	folder, err := atomicfile.Create(path, IsReport)
+	folder, err := atomicfile.Create(path, Layout)
 	if err != nil {
 		return nil, err
 	}
