@@ -60,7 +60,8 @@ func Explain(ctx context.Context, q *molly.Question, sc molly.Scenario, height f
 	if e.Chart, err = subject.SpaceTime(ctx, lamport.Options{Style: style, Height: height}); err != nil {
 		return nil, err
 	}
-	if e.Closure = e.Story.Closure(); e.Closure != nil {
+	e.Closure = e.Story.Closure()
+	if e.Closure != nil {
 		automatic := subject
 		automatic.Style = view.OutlineIfLong
 		if e.ClosureChart, err = automatic.SpaceTime(ctx, lamport.Options{Style: style, Height: math.Inf(1)}); err != nil {
