@@ -13,6 +13,9 @@ import (
 // lines that precede it.
 const tailLines, traceLines, traceContext = 20, 30, 5
 
+// lineWidth limits the length of a printed line.
+const lineWidth = 300
+
 // Tail is a writer that keeps the end of a log, and the beginning of a stack trace that ends it. It is
 // safe for concurrent use.
 type Tail struct {
@@ -32,7 +35,7 @@ func (t *Tail) Write(data []byte) (int, error) {
 	end := bytes.LastIndexByte(t.text, '\n') + 1
 	var kept []byte
 	for _, line := range excerpt(t.text[:end], true) {
-		kept = fmt.Appendf(kept, "%.300s\n", line)
+		kept = fmt.Appendf(kept, "%.*s\n", lineWidth, line)
 	}
 	t.text = append(kept, t.text[end:min(len(t.text), end+keep)]...)
 	return len(data), nil
@@ -68,9 +71,13 @@ func (t *Tail) Reset() {
 func (t *Tail) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	return indent(excerpt(t.text, false))
+}
+
+func indent(lines []string) string {
 	var b strings.Builder
-	for _, line := range excerpt(t.text, false) {
-		fmt.Fprintf(&b, "\n  %.300s", strings.ToValidUTF8(line, "?"))
+	for _, line := range lines {
+		fmt.Fprintf(&b, "\n  %.*s", lineWidth, strings.ToValidUTF8(line, "?"))
 	}
 	return b.String()
 }

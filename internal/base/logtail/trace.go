@@ -17,6 +17,9 @@ var (
 	goStack        = lazy.Regexp(`^(goroutine \d|\[signal )`)
 )
 
+// maxForeign limits the lines that other threads may write into a stack trace.
+const maxForeign = 5
+
 // InTrace reports whether a line looks like a part of a stack trace, after its header.
 func InTrace(line string) bool { return traceLine().MatchString(line) }
 
@@ -32,7 +35,7 @@ func TraceStart(lines []string) int {
 		if !InTrace(line) {
 			foreign++
 		}
-		if foreign > 5 {
+		if foreign > maxForeign {
 			break
 		}
 		next = line

@@ -23,9 +23,10 @@ type Backend interface {
 	Pause(node int, paused bool) error
 	// Send queues a line, without its newline, for a node. It does not block.
 	Send(node int, line []byte) error
-	// Next returns the next output, or false at the deadline or when the context ends.
+	// Next returns the next output, or false when the context ends or, at the latest, at the deadline.
 	Next(deadline time.Duration) (Output, bool)
-	// Now returns the real or virtual time since the backend was opened.
+	// Now returns the real or virtual time since the backend was opened. It stands still while Molly
+	// is suspended, so that no timeout blames a node for that time.
 	Now() time.Duration
 	// Stderr returns the end of a node's log.
 	Stderr(node int) string

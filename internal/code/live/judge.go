@@ -47,7 +47,7 @@ func (r *run) judge() {
 		subject{r}.BeginRound()
 		v.Stalled = audit.Probe(func(string) bool { return true })
 	}
-	if v.Stalled == "" {
+	if v.Stalled.F == "" {
 		v = audit.RunAccepting(r.accepted)
 	}
 	r.trace.Stats.Serving, r.trace.Stats.Rereading = v.Serving, v.Rereading
@@ -65,7 +65,7 @@ func (r *run) judge() {
 		r.trace.Gap = v.Undecided.Error() + "\nhint: " + r.adviseOnLoad()
 	case v.Undecided != nil:
 		r.trace.Gap = v.Undecided.Error()
-	case v.Silent != "" || v.Stalled != "":
+	case v.Silent != "" || v.Stalled.F != "":
 		r.stalled(v, "")
 	default:
 		if answer := r.finalErrors[v.Refusing]; answer != "" {
@@ -104,12 +104,12 @@ func (r *run) updateEveryNode(audit workload.Audit, v workload.Verdict) {
 		return
 	}
 	stats, before := &r.trace.Stats, r.trace.Stats
-	f, silent := audit.Unanswered()
+	update, silent := audit.Unanswered()
 	// These updates would inflate the messages per operation of a large cluster, and may rightly fail.
 	stats.Messages, stats.ServiceMessages, stats.LastError = before.Messages, before.ServiceMessages, before.LastError
 	if silent != nil && !r.stopped() {
 		v.Silent, v.NotServing = silent[0], silent
-		r.stalled(v, f)
+		r.stalled(v, update.F+update.OnKey())
 	}
 }
 

@@ -50,6 +50,8 @@ type run struct {
 	written   []int64   // by node: the bytes of input since its start
 	backlog   backlogClock
 
+	stackTraces stackTraces // by node
+
 	clients     []*client // the workload's clients, then one for each node
 	clientNamed map[string]*client
 	outstanding int // requests
@@ -110,6 +112,7 @@ func Run(ctx context.Context, open Opener, c Config, inputs []Input, script Scri
 	if simulator, ok := r.backend.(Simulator); ok {
 		simulator.Finish()
 	}
+	r.addStackTraces()
 	r.trace.Accepted = c.CountAccepted(r.accepted.Counts)
 	r.trace.Stats.addAccepted(r.trace.Accepted)
 	r.trace.Stats.Unchecked = r.workload.Unchecked
@@ -133,7 +136,8 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
-	backend, err := open(ctx, c)
+	logged := make(stackTraces, c.Nodes)
+	backend, err := open(ctx, logged.collecting(c))
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}
@@ -143,7 +147,7 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		names: c.Names(), index: map[string]int{}, status: make([]status, c.Nodes),
 		stores: NewStores(c.Seed), clientNamed: map[string]*client{}, invocations: map[int]int{},
 		failures: make([]failureCount, c.Nodes), finalErrors: map[string]string{},
-		intake: make([]intake, c.Nodes), written: make([]int64, c.Nodes),
+		intake: make([]intake, c.Nodes), written: make([]int64, c.Nodes), stackTraces: logged,
 	}
 	r.trace.Config.Tap = Tap{}
 	r.stores.staleByType = c.Quiet || !c.Exact() // stored deterministic runs must not change

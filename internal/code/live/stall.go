@@ -32,7 +32,7 @@ type Stall struct {
 }
 
 // stalled ends a run whose final operations have not completed. v has a Silent node or a Stalled
-// function. If the nodes have answered the reads, update is the function that v.NotServing ignore.
+// function. If the nodes have answered the reads, update names the one that v.NotServing ignore.
 func (r *run) stalled(v workload.Verdict, update string) {
 	stall := r.findStall(v, update)
 	switch {
@@ -137,9 +137,9 @@ func (r *run) describeStall(v workload.Verdict, update string, idle bool) string
 	case stats.OK == 0 && !idle:
 		return strings.TrimSpace("no operation succeeded\n" + stats.LastError)
 	}
-	text := strings.TrimSpace(fmt.Sprintf("no %s operation succeeded at any node within %v after "+
-		"the faults ended\n%s", v.Stalled, max(r.Settle, r.Patience), stats.LastError))
-	if v.Stalled == history.CAS && !stats.Succeeded[history.CAS] {
+	text := strings.TrimSpace(fmt.Sprintf("no %s operation%s succeeded at any node within %v after "+
+		"the faults ended\n%s", v.Stalled.F, v.Stalled.OnKey(), max(r.Settle, r.Patience), stats.LastError))
+	if v.Stalled == (workload.Stall{F: history.CAS}) && !stats.Succeeded[history.CAS] {
 		text += "\nhint: if the server has no compare-and-set, use --no-cas with molly live or simulate"
 	}
 	return text

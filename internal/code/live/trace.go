@@ -184,6 +184,9 @@ type Stats struct {
 	Deviations   map[string]string `json:",omitempty"` // from Maelstrom's protocol: an example of each kind
 	Accepted     map[string]int    `json:",omitempty"` // by kind in Config.Accept: the findings
 
+	// Unexercised describes each run of a campaign in which some function never succeeded.
+	Unexercised []string `json:",omitempty"`
+
 	Unchecked  bool            `json:",omitempty"` // the workload has no checker
 	Coverage   *node.Coverage  `json:",omitempty"` // of the assertions and conditions in a simulation
 	Assertions map[string]bool `json:",omitempty"` // by name of those reached: whether one was satisfied
@@ -194,6 +197,7 @@ func (s *Stats) Add(run Stats) {
 	s.LastError = cmp.Or(run.LastError, s.LastError)
 	s.Warning = cmp.Or(s.Warning, run.Warning)
 	s.Stable = append(s.Stable, run.Stable...)
+	s.Unexercised = append(s.Unexercised, run.Unexercised...)
 	s.OK += run.OK
 	s.Failed += run.Failed
 	s.Skipped += run.Skipped

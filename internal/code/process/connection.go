@@ -2,6 +2,7 @@ package process
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"molly/internal/base/awake"
 	"molly/internal/base/logtail"
 )
 
@@ -118,8 +120,8 @@ func (c *connection) ask(r request) ([]byte, error) {
 		_, err := c.out.Write(append(text, '\n'))
 		written <- err
 	}()
-	timer := time.NewTimer(c.limit.Answer)
-	defer timer.Stop()
+	waiting, cancel := awake.WithTimeout(context.Background(), c.limit.Answer)
+	defer func() { cancel() }()
 	var unread error
 	for {
 		select {
@@ -127,7 +129,8 @@ func (c *connection) ask(r request) ([]byte, error) {
 			written = nil
 			if err != nil { // wait briefly, because its last output may explain the failure
 				unread = err
-				timer.Reset(min(c.limit.Answer, time.Second))
+				cancel()
+				waiting, cancel = awake.WithTimeout(context.Background(), min(c.limit.Answer, time.Second))
 			}
 		case answer, ok := <-c.lines:
 			switch {
@@ -137,7 +140,7 @@ func (c *connection) ask(r request) ([]byte, error) {
 				return nil, answer.err
 			}
 			return answer.text, nil
-		case <-timer.C:
+		case <-waiting.Done():
 			if unread != nil {
 				return nil, fmt.Errorf("does not read its input: %w", unread)
 			}

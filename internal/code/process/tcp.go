@@ -2,7 +2,6 @@ package process
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -15,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"molly/internal/base/awake"
 	"molly/node"
 )
 
@@ -96,9 +96,9 @@ type registration struct {
 
 // register detects the wire format of a connection and reads which nodes it serves.
 func (t *tcpSource) register(conn net.Conn) error {
-	if err := conn.SetReadDeadline(time.Now().Add(t.limit.Answer)); err != nil {
-		return err
-	}
+	waiting, cancel := awake.WithTimeout(context.Background(), t.limit.Answer)
+	defer cancel()
+	keepOpen := context.AfterFunc(waiting, func() { _ = conn.Close() }) // which ends the read
 	in := bufio.NewReaderSize(conn, 64<<10)
 	var oddity *oddityConn
 	text, err := in.Peek(1)
@@ -108,7 +108,9 @@ func (t *tcpSource) register(conn net.Conn) error {
 	} else if err == nil {
 		text, err = readLine(in, t.limit.Size)
 	}
-	err = cmp.Or(err, conn.SetReadDeadline(time.Time{}))
+	if !keepOpen() {
+		return fmt.Errorf("no registration received within %v", t.limit.Answer)
+	}
 	if err != nil {
 		return fmt.Errorf("no registration received: %w", err)
 	}
@@ -181,7 +183,8 @@ func (t *tcpSource) add(i int, in io.Reader, out io.WriteCloser) error {
 
 // open waits up to Limits.Answer for a process to reconnect.
 func (t *tcpSource) open(i int, _ string) (*connection, error) {
-	deadline := time.After(t.limit.Answer)
+	waiting, cancel := awake.WithTimeout(context.Background(), t.limit.Answer)
+	defer cancel()
 	for {
 		t.mu.Lock()
 		c, closed := t.idle[i], t.closed
@@ -195,7 +198,7 @@ func (t *tcpSource) open(i int, _ string) (*connection, error) {
 		}
 		select {
 		case <-time.After(10 * time.Millisecond):
-		case <-deadline:
+		case <-waiting.Done():
 			return nil, fmt.Errorf("no process has registered as %q within %v", t.names[i], t.limit.Answer)
 		}
 	}

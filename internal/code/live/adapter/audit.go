@@ -36,8 +36,9 @@ func (c *checker) Conclude(w *node.World, do func(node.Action)) *node.Violation 
 		w.Fail(v.Undecided)
 	case v.Silent != "":
 		c.stall = v.Silent + " does not answer a final " + c.workload.Final.F + s.lastError(v.Silent)
-	case v.Stalled != "":
-		c.stall = fmt.Sprintf("no %s operation succeeds at any node%s", v.Stalled, s.lastError(s.Running()...))
+	case v.Stalled.F != "":
+		c.stall = fmt.Sprintf("no %s operation%s succeeds at any node%s",
+			v.Stalled.F, v.Stalled.OnKey(), s.lastError(s.Running()...))
 	}
 	// Programs may assume that the services are reliable, and wait forever for a lost reply.
 	if c.stall != "" && !slices.ContainsFunc(w.Events(), c.disturbsServices) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"molly/history"
+	"molly/internal/base/awake"
 	"molly/internal/code/live"
 	"molly/internal/code/live/check"
 	"molly/internal/code/live/workload"
@@ -70,7 +71,7 @@ func (f *File) check(ctx context.Context, h workload.History) (*check.Anomaly, e
 		}
 		_ = json.NewEncoder(&input).Encode(line) // the values have been parsed
 	}
-	ctx, cancel := context.WithTimeout(ctx, checkerTimeout)
+	ctx, cancel := awake.WithTimeout(ctx, checkerTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, words[0], words[1:]...)
 	cmd.Dir, cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = f.Dir, &input, &output, &log, time.Second

@@ -15,6 +15,7 @@ import (
 	"strconv"
 	"time"
 
+	"molly/internal/base/awake"
 	"molly/internal/code/live"
 	"molly/internal/code/live/openflow/ofp"
 	"molly/internal/code/live/workload"
@@ -59,7 +60,8 @@ type envelope struct {
 type network struct {
 	ctx    context.Context
 	config live.Config
-	began  time.Time
+	clock  *awake.Clock
+	cancel func() // ends ctx
 
 	launch      Launcher
 	controller  Controller
@@ -81,8 +83,10 @@ var _ live.Network = (*network)(nil)
 
 // Open is a live.Opener.
 func (launch Launcher) Open(ctx context.Context, c live.Config) (live.Backend, error) {
+	ctx, cancel := context.WithCancel(ctx)
 	n := &network{
-		ctx: ctx, config: c, began: time.Now(), launch: launch, events: make(chan func(), 1024),
+		ctx: ctx, cancel: cancel, config: c, clock: awake.NewClock(ctx),
+		launch: launch, events: make(chan func(), 1024),
 		switches: make([]*datapath, c.Nodes), greeted: make([]bool, c.Nodes),
 		links: workload.Topology(c.Topology, c.Names()[1:]),
 	}
@@ -243,6 +247,10 @@ func (n *network) Next(deadline time.Duration) (live.Output, bool) {
 
 func (n *network) Pause(int, bool) error { return errors.New("workload openflow has no pause fault") }
 func (n *network) Bypassed() bool        { return false }
-func (n *network) Now() time.Duration    { return time.Since(n.began) }
+func (n *network) Now() time.Duration    { return n.clock.Now() }
 func (n *network) Stderr(int) string     { return n.log.String() }
-func (n *network) Close()                { n.Kill(0) }
+
+func (n *network) Close() {
+	n.Kill(0)
+	n.cancel()
+}

@@ -229,13 +229,15 @@ func TestSettleExtendsWhileNodesCatchUp(t *testing.T) {
 }
 
 func TestSkippedOperationsAreReported(t *testing.T) {
-	bubble(t, "slow", func(t *testing.T) {
-		e, c, o := setup("lin-kv", "correct")
-		c.Latency, c.Clients, o.Runs = time.Second, 1, 1
-		if r := must(e.Random(t.Context(), c, o)); !strings.Contains(strings.Join(r.Notes, ""), "skipped 3") {
-			t.Errorf("%+v", r)
-		}
-	})
+	for varied, want := range map[bool]string{false: "skipped 3", true: "skipped "} {
+		bubble(t, fmt.Sprint("varied ", varied), func(t *testing.T) {
+			e, c, o := setup("lin-kv", "correct")
+			c.Latency, c.Clients, o.Runs, o.Plan.Varied = time.Second, 1, 1, varied
+			if r := must(e.Random(t.Context(), c, o)); !strings.Contains(strings.Join(r.Notes, ""), want) {
+				t.Errorf("%+v", r)
+			}
+		})
+	}
 }
 
 // slowFollower loses the reads at n1 after the workload has ended, except the first.

@@ -69,3 +69,21 @@ func TestMergeOfAbandonedShard(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 }
+
+// Overlapping faults excuse a run without a successful operation, but not most runs of a campaign.
+func TestMostRunsMustExerciseEachFunction(t *testing.T) {
+	for runs, passes := range map[string]bool{"pii": false, "pip": true, "pi": true} {
+		whole, merged, o := &Result{}, &Result{}, Options{Runs: len(runs)}
+		for seed, run := range runs {
+			tr := &live.Trace{Config: live.Config{Seed: uint64(seed)}}
+			tr.Stats.Succeeded = map[string]bool{"read": true, "add": run == 'p'}
+			whole.Add(tr)
+			merged.Merge(ResultOf(tr), o)
+		}
+		whole.finish(o)
+		named := strings.Contains(whole.Gap, "seed 2: no add operation succeeded")
+		if (whole.Gap == "") != passes || named == passes || merged.Gap != whole.Gap {
+			t.Errorf("%s: got %q, and %q from shards", runs, whole.Gap, merged.Gap)
+		}
+	}
+}

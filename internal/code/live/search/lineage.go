@@ -23,7 +23,7 @@ const (
 // o.Plan.TimeLimit.
 func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result, error) {
 	r := &Result{}
-	defer r.checkCoverage(o)
+	defer r.checkCoverage()
 	if !workload.Find(c.Workload).Converges || c.Cluster != "" || c.OpenFlow() {
 		return r, fmt.Errorf("--strategy ldfi needs --bin and a broadcast, g-set or counter workload")
 	}

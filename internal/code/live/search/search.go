@@ -93,6 +93,9 @@ func (r *Result) Add(t *live.Trace) {
 		reason, _, _ := strings.Cut(t.Gap, "\n")
 		r.Inconclusive = append(r.Inconclusive, InconclusiveRun{t.Config.Seed, reason})
 		r.Gap = cmp.Or(r.Gap, fmt.Sprintf("%s\nFound with seed %d.", t.Gap, t.Config.Seed))
+	case unexercised(t.Stats) != "":
+		reason, _, _ := strings.Cut(unexercised(t.Stats), "\n")
+		r.Stats.Unexercised = append(r.Stats.Unexercised, fmt.Sprintf("seed %d: %s", t.Config.Seed, reason))
 	}
 }
 
@@ -113,7 +116,7 @@ func (e *Engine) Random(ctx context.Context, c live.Config, o Options) (*Result,
 
 // finish qualifies the result of a random search after its last run.
 func (r *Result) finish(o Options) {
-	r.checkCoverage(o)
+	r.checkCoverage()
 	r.checkFaults(o)
 	if len(r.Inconclusive) > 0 && r.Runs < o.Runs && !o.KeepGoing {
 		r.Notes = append(r.Notes, fmt.Sprintf("note: the campaign stopped after %d of %d runs; "+
@@ -125,7 +128,7 @@ func (r *Result) finish(o Options) {
 func ResultOf(t *live.Trace) *Result {
 	r := &Result{}
 	r.Add(t)
-	r.checkCoverage(Options{})
+	r.checkCoverage()
 	return r
 }
 
@@ -270,11 +273,11 @@ func (e *Engine) try(
 
 // checkCoverage rejects a pass in which some function never worked. A cas may always mismatch before
 // the final one, and a follower may refuse all clients, so those cause only warnings.
-func (r *Result) checkCoverage(o Options) {
+func (r *Result) checkCoverage() {
 	if r.Gap != "" || len(r.Failures) > 0 {
 		return
 	}
-	r.Gap = cmp.Or(unexercised(r.Stats), strings.Join(r.Stats.Coverage.Gaps(), "\n"))
+	r.Gap = cmp.Or(unexercised(r.Stats), r.mostlyUnexercised(), strings.Join(r.Stats.Coverage.Gaps(), "\n"))
 	if c := r.Stats.Coverage; r.Stats.Unchecked && (c == nil || !c.Checked) {
 		r.Gap = cmp.Or(r.Gap, "nothing was checked: add a workload, a checker, a --never condition or an "+
 			"Always assertion")
@@ -290,10 +293,9 @@ func (r *Result) checkCoverage(o Options) {
 	} else if invoked && !ok {
 		r.Notes = append(r.Notes, "warning: no cas succeeded except the final one")
 	}
-	// The heaviest load of a varied plan is meant to saturate a slow program.
-	if s := r.Stats; s.Skipped > s.OK+s.Failed+s.Unknown && !o.Plan.Varied {
-		r.Notes = append(r.Notes, fmt.Sprintf("warning: the clients could not keep up with --rate, and skipped "+
-			"%d operations", s.Skipped))
+	if invoked := r.Stats.OK + r.Stats.Failed + r.Stats.Unknown; r.Stats.Skipped > invoked {
+		r.Notes = append(r.Notes, fmt.Sprintf("warning: the clients could not keep up, and skipped %d of %d "+
+			"operations: set a lower --rate", r.Stats.Skipped, r.Stats.Skipped+invoked))
 	}
 	if r.Stats.Warning != "" {
 		r.Notes = append(r.Notes, "warning: "+r.Stats.Warning)
@@ -303,6 +305,19 @@ func (r *Result) checkCoverage(o Options) {
 			r.Notes = append(r.Notes, "warning: no operation succeeded at "+node)
 		}
 	}
+}
+
+// mostlyUnexercised describes the runs that would be inconclusive by themselves, if they are the
+// majority. Faults may keep a correct system down for a whole run, but a pass must not rest on a few runs.
+func (r *Result) mostlyUnexercised() string {
+	const listed = 5
+	runs := r.Stats.Unexercised
+	if 2*len(runs) <= r.Runs {
+		return ""
+	}
+	return fmt.Sprintf("in %d of %d runs, some type of operation never succeeded: raise --time-limit, "+
+		"set a lower --rate, or choose fewer faults\n  %s",
+		len(runs), r.Runs, strings.Join(runs[:min(len(runs), listed)], "\n  "))
 }
 
 // unexercised describes a function other than cas that was invoked but never succeeded, or is "".

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"molly/internal/base/awake"
 	"molly/internal/code/live"
 	"molly/internal/code/live/child"
 )
@@ -24,7 +25,7 @@ type Backend struct {
 	ctx     context.Context
 	cancel  func()
 	config  live.Config
-	began   time.Time
+	clock   *awake.Clock
 	timer   *time.Timer
 	outputs chan output
 	nodes   []node
@@ -58,11 +59,12 @@ func New(ctx context.Context, c live.Config) (*Backend, error) {
 		return nil, err
 	}
 	b := &Backend{
-		Group: group, config: c, began: time.Now(), timer: time.NewTimer(0),
+		Group: group, config: c, timer: time.NewTimer(0),
 		outputs: make(chan output, 64), nodes: make([]node, c.Nodes),
 		Command: func(int) (*exec.Cmd, error) { return exec.Command(c.Command[0], c.Command[1:]...), nil },
 	}
 	b.ctx, b.cancel = context.WithCancel(ctx)
+	b.clock = awake.NewClock(b.ctx)
 	return b, nil
 }
 
@@ -161,7 +163,7 @@ func (b *Backend) Next(deadline time.Duration) (live.Output, bool) {
 }
 
 // Now implements live.Backend.
-func (b *Backend) Now() time.Duration { return time.Since(b.began) }
+func (b *Backend) Now() time.Duration { return b.clock.Now() }
 
 // Stderr implements live.Backend.
 func (b *Backend) Stderr(i int) string { return b.nodes[i].log.String() }

@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"molly/internal/base/awake"
 	"molly/internal/code/live"
 	"molly/internal/code/live/child"
 	"molly/internal/code/live/cluster"
@@ -205,7 +206,9 @@ func (b *backend) awaitReady(h *host, s cluster.Server) error {
 		_, err := b.run(s.Ready, s.Env, true, h)
 		return err
 	}
-	for began := time.Now(); time.Since(began) < b.timeout && b.ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
+	ctx, cancel := awake.WithTimeout(b.ctx, b.timeout)
+	defer cancel()
+	for ; ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
 		if err := b.checkRunning(); err != nil {
 			return err
 		}
@@ -222,7 +225,7 @@ func (b *backend) awaitReady(h *host, s cluster.Server) error {
 // run runs a command, if necessary repeatedly on the hosts in turn, and returns the index of the
 // host on which it succeeded.
 func (b *backend) run(command string, env cluster.Env, repeat bool, hosts ...*host) (int, error) {
-	ctx, cancel := context.WithTimeout(b.ctx, b.timeout)
+	ctx, cancel := awake.WithTimeout(b.ctx, b.timeout)
 	defer cancel()
 	var output live.Tail
 	for i := 0; ; i = (i + 1) % len(hosts) {

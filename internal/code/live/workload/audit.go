@@ -41,8 +41,8 @@ type Response struct {
 }
 
 // Audit decides a run. It reads every written key at every node, checks the history, and then
-// requires each kind of update to succeed once more. The updates come last because a write often
-// repairs an earlier loss.
+// requires each kind of update to succeed once more, also on each key that may be locked. The updates
+// come last because a write often repairs an earlier loss.
 type Audit struct {
 	Workload *Workload
 	Subject
@@ -79,7 +79,7 @@ type Verdict struct {
 	Anomaly   *check.Anomaly
 	Undecided error
 	Silent    string // a node without a usable answer to a final read
-	Stalled   string // a function that succeeded at no node
+	Stalled   Stall  // an operation that succeeded at no node
 
 	Late     bool // earlier final reads had passed, or had only lagged
 	Warning  string
@@ -92,7 +92,7 @@ type Verdict struct {
 }
 
 func (v Verdict) passed() bool {
-	return v.Anomaly == nil && v.Undecided == nil && v.Silent == "" && v.Stalled == ""
+	return v.Anomaly == nil && v.Undecided == nil && v.Silent == "" && v.Stalled.F == ""
 }
 
 // Run returns the verdict.
@@ -202,7 +202,7 @@ func (a Audit) retry(deadline time.Duration, attempt func() bool) {
 func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
 	nodes := a.Running()
 	if len(nodes) == 0 {
-		return Verdict{Stalled: reads[0].op.F}
+		return Verdict{Stalled: Stall{F: reads[0].op.F}}
 	}
 	readings := make([][]reading, len(nodes))
 	answered := map[string]bool{}
@@ -233,7 +233,7 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		for _, node := range slices.Backward(silent) {
 			// In the end, other nodes may stand in for one that is slow but not stuck.
 			if !last || a.Workload.Converges || !answered[node] {
-				v.Silent, v.Stalled = node, ""
+				v.Silent, v.Stalled = node, Stall{}
 			}
 		}
 		anomaly, undecided := a.checkHistory(&v, h, began >= converged || a.Quiet)
@@ -350,7 +350,7 @@ func (v *Verdict) collect(nodes []string, readings [][]reading) (results []histo
 			if r.ok {
 				results = append(results, r.results...)
 			} else if !slices.ContainsFunc(readings, func(rs []reading) bool { return rs[i].ok }) {
-				v.Stalled = r.op.F // a follower may refuse all clients, but some node must not
+				v.Stalled.F = r.op.F // a follower may refuse all clients, but some node must not
 			}
 		}
 	}

@@ -71,8 +71,10 @@ func set(name, add, argument, result string, value func(*Generator) json.RawMess
 	return &Workload{
 		Name: name, Final: Op{F: history.Read}, Converges: true, Set: true,
 		generate: readsAnd(add, value),
-		updates:  func(value int) []Op { return []Op{{F: add, Value: encode(value)}} },
-		Check:    func(h History) (*check.Anomaly, error) { return check.Set(h.Ops, h.Final, h.Accepted), nil },
+		updates: func(_ string, value int, _ []history.Operation) []Op {
+			return []Op{{F: add, Value: encode(value)}}
+		},
+		Check: func(h History) (*check.Anomaly, error) { return check.Set(h.Ops, h.Final, h.Accepted), nil },
 		calls: map[string]call{
 			add:          {argument: argument, takes: integer},
 			history.Read: {result: result, returns: list},
@@ -90,7 +92,7 @@ func counter(name string, negative bool) *Workload {
 			}
 			return encode(g.IntN(5))
 		}),
-		updates: func(int) []Op { return []Op{{F: "add", Value: encode(1)}} },
+		updates: func(string, int, []history.Operation) []Op { return []Op{{F: "add", Value: encode(1)}} },
 		Check:   func(h History) (*check.Anomaly, error) { return check.Counter(h.Ops, h.Final), nil },
 		calls: map[string]call{
 			"add":        {argument: "delta", takes: integer},
@@ -111,8 +113,8 @@ var linKV = &Workload{
 		}
 		return reads
 	},
-	updates: func(value int) []Op {
-		key := encode(0)
+	updates: func(name string, value int, _ []history.Operation) []Op {
+		key := readOf(name).Key
 		return []Op{{history.Write, key, encode(value)}, {history.CAS, key, encode([]int{value, value + 1})}}
 	},
 	Final: Op{F: history.Read, Key: encode(0)},
@@ -183,8 +185,10 @@ func transactions(name, write string) *Workload {
 			return Op{F: "txn", Value: encode(txn)}
 		},
 		readAll: readTransactions,
-		updates: func(value int) []Op { return []Op{{F: "txn", Value: encode([][3]any{{write, 0, value}})}} },
-		Final:   Op{F: "txn", Value: encode([][3]any{{"r", 0, nil}})},
+		updates: func(key string, value int, _ []history.Operation) []Op {
+			return []Op{{F: "txn", Value: encode([][3]any{{write, json.Number(key), value}})}}
+		},
+		Final: Op{F: "txn", Value: encode([][3]any{{"r", 0, nil}})},
 		Check: func(h History) (*check.Anomaly, error) {
 			a, undecided := check.Consistent(h.Ops, lists, h.Models)
 			if a == nil && h.Final != nil {

@@ -33,10 +33,10 @@ var kafka = &Workload{
 		return Op{F: "list_committed_offsets", Value: encode(keys)}
 	},
 	readAll: func(ops []history.Operation) []finalRead { return append(pollAll(ops), listCommits(ops)...) },
-	updates: func(value int) []Op {
+	updates: func(key string, value int, earlier []history.Operation) []Op {
 		return []Op{
-			{"send", encode("0"), encode(value)}, {F: "commit_offsets"},
-			{F: "list_committed_offsets", Value: encode([]string{"0"})},
+			{"send", encode(key), encode(value)}, {F: "commit_offsets", Value: encode(lastSent(key, earlier))},
+			{F: "list_committed_offsets", Value: encode([]string{key})},
 		}
 	},
 	Final: Op{F: "poll", Value: encode(check.Offsets{"1": 0, "2": 0})},
@@ -58,6 +58,16 @@ var kafka = &Workload{
 			returns: shape{name: "an object of integers", valid: is[check.Offsets], object: true}},
 	},
 	bind: bindOffsets,
+}
+
+// lastSent returns the offset of the last acknowledged send to a key, if there is one.
+func lastSent(key string, ops []history.Operation) check.Offsets {
+	for _, op := range slices.Backward(ops) {
+		if op.F == "send" && op.Key == key && op.Outcome == history.OK {
+			return check.Offsets{key: check.Decode[int](op.Output)}
+		}
+	}
+	return check.Offsets{}
 }
 
 // pollAll polls each log from its start until it is exhausted, and at least up to its last

@@ -57,9 +57,10 @@ type Workload struct {
 	lags     bool // stale reads are accepted
 	generate func(*Generator) Op
 	readAll  func([]history.Operation) []finalRead // of the written keys
-	updates  func(value int) []Op                  // of each kind, which succeed in this order
 	calls    map[string]call
 	bind     func(op Op, client string, earlier []history.Operation) Op
+	// updates returns one of each kind, which succeed in this order. The key is a name in a history.
+	updates func(key string, value int, earlier []history.Operation) []Op
 }
 
 // Eventual reports whether the first final reads may be stale, although time alone must make them current.
