@@ -10,8 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"molly/internal/base/awake"
 	"molly/internal/base/logtail"
+	"molly/internal/code/live/awake"
 )
 
 // connection exchanges requests and responses with one process, one request at a time.

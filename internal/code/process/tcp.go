@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"molly/internal/base/awake"
+	"molly/internal/code/live/awake"
 	"molly/node"
 )
 

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"molly/history"
-	"molly/internal/base/awake"
 	"molly/internal/code/live"
+	"molly/internal/code/live/awake"
 	"molly/internal/code/live/check"
 	"molly/internal/code/live/workload"
 )

@@ -15,8 +15,8 @@ import (
 	"strconv"
 	"time"
 
-	"molly/internal/base/awake"
 	"molly/internal/code/live"
+	"molly/internal/code/live/awake"
 	"molly/internal/code/live/openflow/ofp"
 	"molly/internal/code/live/workload"
 )

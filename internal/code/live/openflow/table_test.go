@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"molly/internal/code/live/awake"
 	"molly/internal/code/live/openflow/ofp"
 )
 
@@ -50,7 +51,7 @@ func TestFlowTable(t *testing.T) {
 }
 
 func TestRefusals(t *testing.T) {
-	s := &datapath{network: &network{}, id: 1, channel: &channel{}}
+	s := &datapath{network: &network{clock: awake.NewClock(t.Context())}, id: 1, channel: &channel{}}
 	to := ofp.Match{Wildcards: ofp.Any &^ ofp.AnyDst, Dst: Address(2)}
 	from := ofp.Match{Wildcards: ofp.Any &^ ofp.AnySrc, Src: Address(1)}
 	subnet := func(ip uint32) ofp.Space {
@@ -121,7 +122,7 @@ func TestInvariantsCoverEachClass(t *testing.T) {
 		{[]flow{{urgent, flood}}, "loop: packets from h1 to h2 with dl_vlan=0,dl_vlan_pcp=7"},
 		{[]flow{{multicast, flood}}, "loop: packets from h1 with dl_dst=01:00:00:00:00:00"},
 	} {
-		ring := &network{switches: make([]*datapath, 4), location: []int{0, 1, 2, 3}}
+		ring := &network{clock: awake.NewClock(t.Context()), switches: make([]*datapath, 4), location: []int{0, 1, 2, 3}}
 		for i := uint16(1); i <= 3; i++ {
 			s := &datapath{network: ring, ports: map[uint16]bool{1: true, 2: true, 3: true, HostPorts + i: true}}
 			delete(s.ports, i)

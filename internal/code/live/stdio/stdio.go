@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"molly/internal/base/awake"
 	"molly/internal/code/live"
+	"molly/internal/code/live/awake"
 	"molly/internal/code/live/child"
 )
 

@@ -15,8 +15,8 @@ import (
 	"sync"
 	"time"
 
-	"molly/internal/base/awake"
 	"molly/internal/code/live"
+	"molly/internal/code/live/awake"
 	"molly/internal/code/live/child"
 	"molly/internal/code/live/cluster"
 	"molly/internal/code/live/stdio"
