@@ -18,6 +18,8 @@ type termUse struct {
 	mismatch  [2]string         // the operand types of an undefined comparison
 	arities   map[string]int    // the relations of a Dedalus program
 	closest   map[string]string // by string literal: an equal or similar value
+	others    []string          // the first few strings that were compared with a literal and differed
+	wanted    []string          // the literals that they were compared with
 }
 
 // pathUse records whether a path resolved, and otherwise its longest existing prefix.

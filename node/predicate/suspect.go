@@ -3,6 +3,8 @@ package predicate
 import (
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"molly/internal/base/nearest"
 	"molly/node"
@@ -51,7 +53,10 @@ func (c *Cache) coverAll(coverage *node.Coverage, path *pathNode) {
 // noteString records whether a value equals a string literal, or nearly does.
 func (u *termUse) noteString(value, literal any) {
 	got, _ := value.(string)
-	want, _ := literal.(string)
+	want, isString := literal.(string)
+	if isString && got != want && got != "" {
+		u.others, u.wanted = withFew(u.others, got), withFew(u.wanted, want)
+	}
 	if got == "" || want == "" || (got != want && (u.closest[want] != "" || nearest.Typo(want, []string{got}) == "")) {
 		return
 	}
@@ -59,6 +64,46 @@ func (u *termUse) noteString(value, literal any) {
 		u.closest = map[string]string{}
 	}
 	u.closest[want] = got
+}
+
+// fewStrings is the number of values that [Cache.Unmatched] lists for a term.
+const fewStrings = 6
+
+// withFew adds a string to a set, unless that already has more than [fewStrings].
+func withFew(set []string, s string) []string {
+	if len(set) > fewStrings || slices.Contains(set, s) {
+		return set
+	}
+	return append(set, s)
+}
+
+// Unmatched describes each string of the predicate that no value has equalled in the states that the
+// cache has seen. Unlike [Cache.Mistake], it also reports strings that a later state may well have.
+func (c *Cache) Unmatched() (list []string) {
+	for i, term := range c.p.terms {
+		use := &c.terms[i]
+		for _, want := range use.wanted {
+			if want == "" || use.closest[want] == want {
+				continue
+			}
+			text := fmt.Sprintf("the value in %s has never been %q", term.text, want)
+			if similar := use.closest[want]; similar != "" {
+				text += fmt.Sprintf(" (did you mean %q?)", similar)
+			} else if term.Tuple == nil && len(use.others) <= fewStrings {
+				text += ", only " + quoteAll(use.others)
+			}
+			list = append(list, text)
+		}
+	}
+	return list
+}
+
+func quoteAll(values []string) string {
+	quoted := make([]string, len(values))
+	for i, value := range values {
+		quoted[i] = strconv.Quote(value)
+	}
+	return strings.Join(quoted, ", ")
 }
 
 // coverStrings reports a string that never occurs, although a similar one does. In a search that is a gap, because a

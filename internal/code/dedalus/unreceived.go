@@ -3,6 +3,7 @@ package dedalus
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/failure"
@@ -13,9 +14,12 @@ import (
 // matching messages, and by the step of each node that should have sent one.
 func (x *explainer) unreceived(s *step, rules []*datalog.Rule, f datalog.Fact, id provenance.NodeID) {
 	var senders []*step
+	var idle []int
 	for n := range x.observer() {
 		if sender := x.sendingStep(n, s); sender != nil {
 			senders = append(senders, sender)
+		} else if n != s.node {
+			idle = append(idle, n)
 		}
 	}
 	for _, m := range x.inbound[s.node] {
@@ -28,8 +32,26 @@ func (x *explainer) unreceived(s *step, rules []*datalog.Rule, f datalog.Fact, i
 			x.unsent(sender, rule, s, f, id)
 		}
 	}
+	x.unstarted(idle, s, id)
 	if !x.isExplained(id) {
 		x.link(id, x.event(noFault, "no node has sent a matching message"))
+	}
+}
+
+// unstarted explains the silence of nodes that took no step before s. Any of them could have been the sender.
+func (x *explainer) unstarted(nodes []int, s *step, id provenance.NodeID) {
+	var slow []string
+	for _, n := range nodes {
+		if stops := x.stops[n]; len(stops) > 0 && stops[0].event < s.event {
+			if fault, down := x.outage(n, 1); down {
+				x.link(id, x.event(fault, "%s crashed in event %d, before it could send a message", x.names[n], stops[0].event))
+				continue
+			}
+		}
+		slow = append(slow, x.names[n])
+	}
+	if len(slow) > 0 && s.begins.Time > 1 { // in rounds, no message arrives at time 1
+		x.link(id, x.event(noFault, "%s had not ticked yet", strings.Join(slow, ", ")))
 	}
 }
 

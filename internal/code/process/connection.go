@@ -24,7 +24,7 @@ type connection struct {
 	dir    string        // the directory of its node
 	stderr *logtail.Tail // nil over TCP
 	reused bool          // it has served an earlier execution
-	files  []fileVersion // on its command line, as they were at its start
+	code   code
 }
 
 type line struct {

@@ -21,6 +21,7 @@ type Node struct {
 	state     json.RawMessage
 	allowExit bool
 	dir       string // outlives a process that dies
+	code      code   // of the last process
 	seed      uint32
 	now       time.Duration
 	shift     float64 // of now, in milliseconds
@@ -101,7 +102,7 @@ func (n *Node) start(r request) node.Effect {
 		if err != nil {
 			return n.failure(r, err)
 		}
-		n.c, n.dir = c, cmp.Or(n.dir, c.dir)
+		n.c, n.dir, n.code = c, cmp.Or(n.dir, c.dir), c.code
 	}
 	r.Dir = n.dir
 	if !r.Restart || r.Lost {

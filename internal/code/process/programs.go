@@ -113,12 +113,12 @@ func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 	// Python orders its sets differently in each process unless the hash seed is fixed.
 	cmd.Env = slices.Concat([]string{"PYTHONHASHSEED=0"}, os.Environ(),
 		[]string{"MOLLY_NODE=" + p.programs[i].Name, "MOLLY_DIR=" + dir})
-	files := versionsOf(cmd)
+	loaded := codeOf(cmd)
 	c, err := p.start(cmd)
 	if err != nil {
 		return nil, fmt.Errorf("cannot start: %w", err)
 	}
-	c.dir, c.files = dir, files
+	c.dir, c.code = dir, loaded
 	p.all[c] = true
 	return c, nil
 }

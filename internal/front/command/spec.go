@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/explore/fuzz"
 	"molly/internal/code/conform"
@@ -26,6 +27,7 @@ func (c Common) addSpec(ctx context.Context, t *Target) (err error) {
 		if t.spec, err = conform.Load(ctx, o); err != nil {
 			return err
 		}
+		t.Sources = slices.Concat(t.Sources, t.spec.Sources())
 		return conform.AddLoaded(t.System, t.spec, o)
 	case len(o.Define)+len(o.Waive) > 0:
 		return errors.New("--spec-define and --waive need --spec or --spec-invariants")

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 
+	"molly/dedalus"
 	"molly/explore/fuzz"
 	"molly/internal/front/cli"
 	"molly/internal/front/debug"
@@ -26,6 +27,10 @@ type Subject struct {
 	Commands []string
 	// Explain writes why a tuple holds or does not. It is nil if the system has no lineage.
 	Explain func(w *node.World, tuple string, out io.Writer) error
+	// ExplainRun is [debug.Options.ExplainRun], with the context of the debugger. It may be nil.
+	ExplainRun func(ctx context.Context, about string) debug.Explainer
+	// Sources are the Dedalus files that were loaded for the system or its checkers.
+	Sources []dedalus.Source
 	// Plan is the default fuzzing plan.
 	Plan fuzz.Plan
 	// Adapt completes Plan with what only running the nodes reveals. It may be nil.
@@ -74,11 +79,15 @@ func (s Subject) serve(ctx context.Context, system *node.System, d Debug) error 
 		return err
 	}
 	defer x.Close()
-	server := debug.New(x, debug.Options{
+	options := debug.Options{
 		Title: s.System.Name, Header: trace.Header{Options: s.Words}, Commands: s.Commands, Explain: s.Explain, Rules: s.Rules,
 		Save:     func(file string, t *trace.Trace) error { return t.WriteFile(file) },
-		Recorded: s.recorded, Witnesses: s.witnesses, Related: s.related, Unsavable: d.Unsavable,
-	})
+		Recorded: s.recorded, Witnesses: s.witnesses, Related: s.related, Unsavable: d.Unsavable, Sources: s.Sources,
+	}
+	if s.ExplainRun != nil {
+		options.ExplainRun = func(about string) debug.Explainer { return s.ExplainRun(ctx, about) }
+	}
+	server := debug.New(x, options)
 	if d.Path != nil {
 		if err := server.Open(d.Path); err != nil {
 			return fmt.Errorf("cannot load the trace: %w", err)

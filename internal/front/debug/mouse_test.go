@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
@@ -38,12 +39,17 @@ func (p *tab) click(selector string) {
 	p.Wait(`working === 0 && renewing === null`)
 }
 
-// greeters opens two Python nodes whose timers fail. edit replaces text in their source file.
-func greeters(t *testing.T) (_ *tab, edit func(oldAndNew ...string)) {
+func needPython(t *testing.T) {
 	t.Helper()
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("python3 is not installed")
 	}
+}
+
+// greeters opens two Python nodes whose timers fail. edit replaces text in their source file.
+func greeters(t *testing.T) (_ *tab, edit func(oldAndNew ...string)) {
+	t.Helper()
+	needPython(t)
 	source, err := os.ReadFile("testdata/greeter.py")
 	if err != nil {
 		t.Fatal(err)
@@ -55,8 +61,13 @@ func greeters(t *testing.T) (_ *tab, edit func(oldAndNew ...string)) {
 		}
 	}
 	edit()
+	return twoProcesses(t, "python3", file), edit
+}
+
+// twoProcesses opens the nodes a and b, which run a command.
+func twoProcesses(t *testing.T, command ...string) *tab {
+	t.Helper()
 	return laptop(t, func() string {
-		command := []string{"python3", file}
 		programs := []process.Program{{Name: "a", Command: command}, {Name: "b", Command: command}}
 		s, stop, err := process.System("greeter", programs, node.Any, process.Limits{Answer: time.Minute})
 		if err != nil {
@@ -68,7 +79,7 @@ func greeters(t *testing.T) (_ *tab, edit func(oldAndNew ...string)) {
 			t.Fatal(err)
 		}
 		return serve(t, x, Options{Title: "greeter"})
-	}), edit
+	})
 }
 
 // After a fix, the page shows the new result of a step everywhere, and can restart the other nodes.
@@ -122,6 +133,34 @@ func TestRandomHandler(t *testing.T) {
 	p.Expect(`view.differs.before`, `{"luck":"`+first+`"}`)
 	p.click("#inspect")
 	p.Wait(`$("detail-body").lastChild.innerText.includes(view.nodes[0].state.luck)`)
+}
+
+// The next message moves under the pointer, but the second click of a double click does not drop it.
+func TestDoubleClickDropsOneMessage(t *testing.T) {
+	p := laptop(t, func() string { return page5(t, raft.Options{Nodes: 3}) })
+	for range 3 {
+		p.click(`#node-0 [data-action="Fire"]`)
+	}
+	const messages = `view.nodes[1].items.filter(i => !i.timer).length`
+	p.Expect(messages, "3")
+	x, y := p.Center(`document.querySelector('#node-1 [data-action="Drop"]')`)
+	start := time.Now()
+	clickAfter := func(delay time.Duration) { // the events have their own times, so a slow machine does not matter
+		for _, kind := range []input.DispatchMouseEventType{"mousePressed", "mouseReleased"} {
+			at := input.TimeSinceEpoch(float64(start.Add(delay).UnixMilli()) / 1000)
+			event := input.DispatchMouseEventParams{Type: kind, X: x, Y: y, Button: "left", ClickCount: 1, Timestamp: at}
+			if _, err := chromedp.Call(p.Ctx, input.DispatchMouseEvent, event); err != nil {
+				t.Fatal(err)
+			}
+		}
+		p.Wait(`working === 0 && renewing === null`)
+	}
+	clickAfter(0)
+	clickAfter(200 * time.Millisecond)
+	p.Expect(messages, "2")
+	p.Picture("double-click")
+	clickAfter(time.Second)
+	p.Expect(messages, "1")
 }
 
 func TestEnterOnALinkTakesNoStep(t *testing.T) {

@@ -1,8 +1,10 @@
 package debug
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -118,6 +120,87 @@ func TestProcessOlderThanItsFile(t *testing.T) {
 	// The notice needs no step.
 	greet("333")
 	p.Wait(`!$("outdated").hidden`)
+}
+
+// A process that has exited still has its result on the page.
+func TestFailureOlderThanItsFile(t *testing.T) {
+	p, edit := greeters(t)
+	p.click(`#node-0 [data-action="Fire"]`)
+	p.click(`#node-1 [data-action="Fire"]`)
+	p.Expect(`[document.querySelectorAll("#nodes .broken").length, $("outdated").hidden]`, "2,true")
+	edit(`["helo"]`, `["hello"]`)
+	p.Wait(`!$("outdated").hidden && /^The processes of a, b are older than .*greeter.py/.test($("outdated").innerText)`)
+	p.Picture("outdated-failure")
+	p.click("#outdated button")
+	p.Expect(`[document.querySelectorAll("#nodes .broken").length, $("outdated").hidden]`, "0,true")
+}
+
+func TestProcessOlderThanAModule(t *testing.T) {
+	needPython(t)
+	source, err := os.ReadFile("testdata/greeter.py")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, args := range [][]string{{"main.py"}, {"-m", "lib.greeter"}} {
+		t.Run(args[0], func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			write := func(name, text string) {
+				if err := errors.Join(os.MkdirAll("lib", 0o777), os.WriteFile(name, []byte(text), 0o666)); err != nil {
+					t.Fatal(err)
+				}
+			}
+			write("main.py", "import lib.greeter\n")
+			write("lib/greeter.py", string(source))
+			p := twoProcesses(t, append([]string{"python3"}, args...)...)
+			write("lib/notes.txt", "not code")
+			p.Run(`refresh()`)
+			p.Wait(`renewing === null`)
+			p.Expect(`$("outdated").hidden`, "true")
+			write("lib/greeter.py", strings.Replace(string(source), "VERSION = 1", "VERSION = 22", 1))
+			p.Wait(`!$("outdated").hidden && /older than lib.greeter.py/.test($("outdated").innerText)`)
+			p.Picture("outdated-module")
+			p.click("#outdated button")
+			p.Wait(`$("outdated").hidden && $("node-0").innerText.includes("runs version 22")`)
+		})
+	}
+}
+
+func TestBreakpointOnAValueThatNeverOccurs(t *testing.T) {
+	p := laptop(t, func() string { return page5(t, raft.Options{Nodes: 3}) })
+	p.ask("B", `S1.role == "leeder"`)
+	p.Wait(`view.breaks.length === 1 && !$("ask").open`)
+	p.Expect(`$("message").innerText`, `the breakpoint is set, but so far the value in S1.role == "leeder" has never been "leeder", only "follower"`)
+	p.click(`#node-0 [data-action="Fire"]`)
+	p.click("#settle")
+	p.Expect(`$("message").innerText.endsWith('has never been "leeder" (did you mean "leader"?)')`, "true")
+	p.Picture("breakpoint-value")
+	p.click("#breaks button")
+	p.ask("B", `S1.role == "leader"`)
+	p.Wait(`view.breaks[0]?.includes("leader") && !$("ask").open`)
+	p.Expect(`$("message").innerText`, "")
+}
+
+// Values appear in the order in which they are stored, whatever their script.
+func TestRightToLeftText(t *testing.T) {
+	p, edit := greeters(t)
+	edit(`["helo"]`, `["hello"]`, `{"greeted": True}`, `{"list": ["\u05d0\u05d1", "\u05d2", 1, "\u05d3"], "name": "x\u202eyz"}`)
+	p.click("#reload")
+	p.click(`#node-0 [data-action="Fire"]`)
+	p.click("#inspect")
+	p.Wait(`$("detail-body").innerText.includes("after this event")`)
+	p.Run(`window.leftOf = (root, letter) => {
+		const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT), range = new Range();
+		while (!walker.nextNode().data.includes(letter));
+		range.setStart(walker.currentNode, walker.currentNode.data.indexOf(letter));
+		range.setEnd(walker.currentNode, range.startOffset + 1);
+		return range.getBoundingClientRect().left;
+	}`)
+	for _, root := range []string{`document.querySelector("#node-0 .tree")`, `$("detail-body").lastChild`} {
+		p.Expect(`["\u05d0", "\u05d2", "1", "\u05d3"].map(c => leftOf(`+root+`, c)).every((x, i, all) => i === 0 || x > all[i - 1])`, "true")
+		p.Expect(root+`.innerText.includes('"x\\u202eyz"')`, "true")
+	}
+	p.Expect(`document.body.innerText.includes("\u202e")`, "false")
+	p.Picture("right-to-left")
 }
 
 // A step that cannot be repeated is named by its message, not by an ID.

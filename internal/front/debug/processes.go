@@ -1,7 +1,9 @@
 package debug
 
 import (
+	"bytes"
 	"context"
+	"os"
 	"strings"
 	"time"
 
@@ -21,6 +23,23 @@ func logOf(n node.Node) string {
 func changedFile(n node.Node) string {
 	if process, ok := n.(interface{ ChangedFile() string }); ok {
 		return process.ChangedFile()
+	}
+	return ""
+}
+
+// changedSource returns the name of a Dedalus file that no longer has the loaded text, or "".
+func (s *Server) changedSource() string {
+	for _, source := range s.options.Sources {
+		if source.Path == "" {
+			continue
+		}
+		// Reading a pipe again would block.
+		if info, err := os.Stat(source.Path); err != nil || !info.Mode().IsRegular() {
+			continue
+		}
+		if now, err := os.ReadFile(source.Path); err == nil && !bytes.Equal(now, source.Bytes()) {
+			return source.Name
+		}
 	}
 	return ""
 }
@@ -54,5 +73,5 @@ func (s *Server) processesChanged() bool {
 			return true
 		}
 	}
-	return false
+	return s.shown.Changed != s.changedSource()
 }

@@ -210,7 +210,7 @@ func (s *Server) run(limit int, describe func(n int) string, next func() *node.I
 	for n := range limit {
 		it := next()
 		if it == nil {
-			s.message = describe(n)
+			s.message = describe(n) + s.unreached()
 			return response{}, nil
 		}
 		a := node.Action{Kind: node.Deliver, Item: it.ID}
@@ -231,7 +231,7 @@ func (s *Server) run(limit int, describe func(n int) string, next func() *node.I
 			return response{}, nil
 		}
 	}
-	s.message = describe(limit)
+	s.message = describe(limit) + s.unreached()
 	return response{}, nil
 }
 
@@ -268,8 +268,12 @@ func (s *Server) why(q request) (response, error) {
 	if s.options.Explain == nil {
 		return response{}, fmt.Errorf("%s has no lineage: it is not a Dedalus program", s.session.System.Name)
 	}
+	explain := s.options.Explain
+	if s.opened != nil {
+		explain = s.opened.explain
+	}
 	var b bytes.Buffer
-	err := s.options.Explain(s.session.World, q.Tuple, &b)
+	err := explain(s.session.World, q.Tuple, &b)
 	return response{Text: b.String()}, err
 }
 
@@ -300,10 +304,38 @@ func (s *Server) save(q request) (response, error) {
 	if old := atomicfile.Stored(q.File); old != nil && old.Size() > 0 && !q.Replace {
 		return response{Error: q.File + " already exists", Exists: true}, nil
 	}
-	if err := s.options.Save(q.File, s.session.Save(s.options.Header)); err != nil {
+	if err := s.options.Save(q.File, s.trace()); err != nil {
 		return response{}, err
 	}
 	return response{Text: "saved as " + q.File}, nil
+}
+
+// openedRun is a spec's run in rounds that the session has replayed.
+type openedRun struct {
+	about   string
+	end     *session.State
+	explain Explainer
+}
+
+// replay replays a trace, and notes whether it is a run in rounds.
+func (s *Server) replay(t *trace.Trace) error {
+	s.opened = nil
+	if err := s.session.Open(t); err != nil || s.options.ExplainRun == nil {
+		return err
+	}
+	if explain := s.options.ExplainRun(t.About); explain != nil {
+		s.opened = &openedRun{t.About, s.session.Current, explain}
+	}
+	return nil
+}
+
+// trace returns the current path. A whole run keeps its description, which its explanations need.
+func (s *Server) trace() *trace.Trace {
+	header := s.options.Header
+	if s.opened != nil && s.opened.end == s.session.Current {
+		header.About = s.opened.about
+	}
+	return s.session.Save(header)
 }
 
 // Open replays a trace; see session.Session.Open. If the replay diverges, that is not an error: the
@@ -311,7 +343,7 @@ func (s *Server) save(q request) (response, error) {
 func (s *Server) Open(t *trace.Trace) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	err := s.session.Open(t)
+	err := s.replay(t)
 	if differs, ok := errors.AsType[*trace.Difference](err); ok {
 		s.message = "cannot replay the whole trace: " + differs.Error()
 		return nil
@@ -337,7 +369,7 @@ func (s *Server) open(r *http.Request) response {
 		return response{Error: "cannot open the trace: " + err.Error()}
 	}
 	s.message, s.session.Differs = "", nil
-	err = s.session.Open(t)
+	err = s.replay(t)
 	s.notify()
 	if err != nil {
 		return response{Error: "cannot open the trace: " + err.Error()}
@@ -348,7 +380,22 @@ func (s *Server) open(r *http.Request) response {
 // breakpoint is a condition at which settle and random stop.
 type breakpoint struct {
 	text      string
-	condition *predicate.Predicate
+	condition *predicate.Cache // has seen every state that was reached since the breakpoint was set
+}
+
+func (b breakpoint) holds(w *node.World) bool { return b.condition.Eval(w, -1) }
+
+// unreached returns the end of the message of a run that no breakpoint has stopped. It names the strings
+// that no state has had.
+func (s *Server) unreached() string {
+	var doubts []string
+	for _, b := range s.breaks {
+		doubts = append(doubts, b.condition.Unmatched()...)
+	}
+	if len(doubts) == 0 {
+		return ""
+	}
+	return "; no breakpoint was reached, and so far " + strings.Join(doubts, "; ")
 }
 
 // setBreak toggles a breakpoint.
@@ -373,10 +420,10 @@ func (s *Server) setBreak(q request) (response, error) {
 	coverage.Single = true
 	cache.Cover(coverage)
 	s.message = ""
-	if gaps := coverage.Gaps(); len(gaps) > 0 {
+	if gaps := append(coverage.Gaps(), cache.Unmatched()...); len(gaps) > 0 {
 		s.message = "the breakpoint is set, but so far " + strings.Join(gaps, "; ")
 	}
-	s.breaks = append(s.breaks, breakpoint{q.Condition, p})
+	s.breaks = append(s.breaks, breakpoint{q.Condition, cache})
 	return response{}, nil
 }
 
@@ -385,12 +432,12 @@ func (s *Server) setBreak(q request) (response, error) {
 func (s *Server) watch() func() string {
 	held := make([]bool, len(s.breaks))
 	for i, b := range s.breaks {
-		held[i] = b.condition.Eval(s.session.World)
+		held[i] = b.holds(s.session.World)
 	}
 	return func() string {
 		hit := ""
 		for i, b := range s.breaks {
-			now := b.condition.Eval(s.session.World)
+			now := b.holds(s.session.World)
 			if now && !held[i] && hit == "" {
 				hit = b.text
 			}

@@ -18,6 +18,7 @@ import (
 	"sync"
 	"time"
 
+	"molly/dedalus"
 	"molly/node"
 	"molly/node/session"
 	"molly/node/trace"
@@ -25,6 +26,9 @@ import (
 
 //go:embed page
 var page embed.FS
+
+// Explainer writes why a tuple holds or does not in an execution.
+type Explainer = func(w *node.World, tuple string, out io.Writer) error
 
 // Options configures a Server.
 type Options struct {
@@ -34,8 +38,13 @@ type Options struct {
 	Header trace.Header
 	// Commands are the command types that the page offers.
 	Commands []string
-	// Explain writes why a tuple holds or does not. It is nil if the target has no lineage.
-	Explain func(w *node.World, tuple string, out io.Writer) error
+	// Explain is nil if the target has no lineage.
+	Explain Explainer
+	// ExplainRun returns the replacement of Explain for a trace whose description names a spec's run in
+	// rounds, and otherwise nil. It may be nil.
+	ExplainRun func(about string) Explainer
+	// Sources are the Dedalus files of the target. The page reports one that changes.
+	Sources []dedalus.Source
 	// Rules lists the rules that fired in a node's last step. It is nil if the target has no rules.
 	Rules func(w *node.World, n int) (any, error)
 	// Save writes a trace to a file on the server's machine. If it is nil, the page offers only
@@ -66,6 +75,7 @@ type Server struct {
 	named    map[int]struct{} // states that were given names
 	stops    []int            // the states at which a request stopped cutting or healing links
 	verdict  string           // the violation at the end of a recording
+	opened   *openedRun       // nil unless the last trace that was opened is a run in rounds
 	version  int
 	changed  chan struct{} // closed at each change
 	search   *activeSearch // nil if no search is running
@@ -223,7 +233,7 @@ func (s *Server) get(w http.ResponseWriter, r *http.Request, endpoint string) {
 		}
 		w.Header().Set("Content-Type", "application/json")
 		w.Header().Set("Content-Disposition", `attachment; filename="path.trace"`)
-		_ = s.session.Save(s.options.Header).Write(w) // a truncated trace lacks its end marker
+		_ = s.trace().Write(w) // a truncated trace lacks its end marker
 		return
 	}
 	text, err := page.ReadFile(path.Join("page", path.Clean("/"+endpoint)))

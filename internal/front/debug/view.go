@@ -38,6 +38,7 @@ type view struct {
 	Tuple   string          `json:"tuple,omitempty"`   // the tuple that the violation of a Dedalus program names
 	Differs *differenceView `json:"differs,omitempty"` // the first step that the last request repeated with another result
 	Reloads bool            `json:"reloads"`           // the nodes are processes that can be restarted
+	Changed string          `json:"changed,omitempty"` // a Dedalus file that has changed since it was loaded
 }
 
 // differenceView is the difference between two results of one step.
@@ -70,7 +71,7 @@ type nodeView struct {
 
 	Editable bool   `json:"editable"`
 	Log      string `json:"log,omitempty"` // the end of its standard error
-	// Changed is a file on its command line that has changed since its process started.
+	// Changed is a file of its code that has changed since its process started.
 	Changed string `json:"changed,omitempty"`
 }
 
@@ -155,7 +156,7 @@ func (s *Server) currentView() *view {
 		Title: s.options.Title, Order: x.System.Order.String(), Current: x.Current.Number, Begun: x.Begun.Number,
 		Message: s.message, Cuts: [][2]string{}, Breaks: []string{}, Commands: s.options.Commands, Explains: s.options.Explain != nil, Saves: s.options.Save != nil,
 		States: s.states, Names: map[int]string{}, Recorded: s.options.Recorded,
-		Stops: s.stops, Violation: s.verdict, Differs: newDifference(x.Differs), Reloads: x.System.Reload != nil,
+		Stops: s.stops, Violation: s.verdict, Differs: newDifference(x.Differs), Reloads: x.System.Reload != nil, Changed: s.changedSource(),
 	}
 	for st := x.Current; st != nil; st = st.Next {
 		v.Tip = st.Number
@@ -233,7 +234,7 @@ func (s *Server) addState(st *session.State, e *node.Event) {
 	if e.Node >= 0 && (s.options.Recorded || (s.options.Explain != nil && e.Kind == node.Fire)) {
 		v.Clock, v.Gained = clock(st.NodeState()), gained(s.before(st), st.NodeState())
 	}
-	v.Stop = slices.ContainsFunc(s.breaks, func(b breakpoint) bool { return b.condition.Eval(s.session.World) })
+	v.Stop = slices.ContainsFunc(s.breaks, func(b breakpoint) bool { return b.holds(s.session.World) })
 	s.states = append(s.states, v)
 }
 

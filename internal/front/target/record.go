@@ -55,7 +55,7 @@ func record(t *command.Target, q *molly.Question, sc failure.Scenario) (*trace.T
 	if err := dedalus.Lockstep(w, q.Datalog(), q.Spec, sc); err != nil {
 		return nil, err
 	}
-	tr := trace.Of(w, trace.Header{Options: t.Words, About: "under " + q.Spec.String() + ": " + sc.String()})
+	tr := trace.Of(w, trace.Header{Options: t.Words, About: describeRun(q.Spec, sc)})
 	var file bytes.Buffer
 	if err := tr.Write(&file); err != nil {
 		return nil, err

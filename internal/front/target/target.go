@@ -22,6 +22,7 @@ import (
 	"molly/internal/code/process"
 	"molly/internal/decide/doubt"
 	"molly/internal/front/command"
+	"molly/internal/front/debug"
 	"molly/internal/legacy"
 	"molly/node"
 )
@@ -204,7 +205,8 @@ func programPlan(p *molly.Program, until int, chosen bool) fuzz.Plan {
 
 // Program returns the subject for a Dedalus program's system, with lineage and commands.
 func Program(s *node.System, p *molly.Program) command.Subject {
-	t := command.Subject{System: s, Explain: dedalus.Explain, Rules: dedalus.LastRules}
+	t := command.Subject{System: s, Explain: dedalus.Explain, Rules: dedalus.LastRules, Sources: p.Sources()}
+	t.ExplainRun = func(ctx context.Context, about string) debug.Explainer { return explainerOf(ctx, p, about) }
 	for _, r := range p.Datalog().Relations {
 		if r.For == "" || r.Choice != nil {
 			t.Commands = append(t.Commands, dedalus.CommandType(r))

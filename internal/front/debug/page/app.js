@@ -84,6 +84,21 @@ function press(key) {
   return true;
 }
 
+// A step redraws the lists, so the second click of a double click would act on whichever control has moved
+// under the pointer. Only a timer can be fired repeatedly that fast.
+const DOUBLE_CLICK = { milliseconds: 500, pixels: 4 };
+let lastClick = null;
+document.addEventListener("click", (event) => {
+  const control = event.target.closest(":is(#nodes, #breaks, #detail-body) :is(button, .item)");
+  if (!control || event.detail === 0) return; // a key has no position
+  const timer = control.closest(".timer")?.closest("li").querySelector(".item").dataset;
+  const click = { x: event.clientX, y: event.clientY, time: event.timeStamp, timer: timer && `${timer.node} ${timer.type}` };
+  const repeated = lastClick && click.time - lastClick.time < DOUBLE_CLICK.milliseconds &&
+    Math.hypot(click.x - lastClick.x, click.y - lastClick.y) <= DOUBLE_CLICK.pixels;
+  if (repeated && !(click.timer && click.timer === lastClick.timer)) event.stopPropagation();
+  else lastClick = click;
+}, true);
+
 $("settle").addEventListener("click", () => post("settle"));
 $("back").addEventListener("click", back);
 $("forward").addEventListener("click", forward);

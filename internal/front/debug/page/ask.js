@@ -21,8 +21,8 @@ let sending = false; // what was written is with the server
 
 function dialog(label, text, kind, rows, send) {
   const box = $("ask-text");
-  $("ask-label").textContent = label;
-  box.value = text;
+  fill($("ask-label"), label);
+  box.value = rows > 1 ? showControls(text) : text; // JSON, in which the escapes mean the same
   box.rows = rows;
   $("ask-kind-label").hidden = kind === null;
   $("ask-kind").value = kind || "";
@@ -41,7 +41,7 @@ function dialog(label, text, kind, rows, send) {
     const answer = await Promise.resolve(send(box.value, $("ask-kind").value, event.submitter === $("ask-confirm"))).finally(() => { sending = false; });
     $("ask-confirm").hidden = !answer?.confirm;
     $("ask-confirm").textContent = answer?.confirm ?? "";
-    if (answer && answer.error) $("ask-error").textContent = answer.error;
+    if (answer && answer.error) fill($("ask-error"), answer.error);
     else $("ask").close();
   };
   $("ask").showModal();

@@ -38,6 +38,37 @@ function inline(v) {
   return `{${Object.entries(v).map(([k, x]) => `${k}:\u00a0${inline(x)}`).join(", ")}}`;
 }
 
+/**
+ * Escapes the invisible characters that change the direction of the text after them, as JSON would.
+ * @param {string} text
+ */
+const showControls = (text) => text.replace(/\p{Bidi_Control}/gu, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, "0")}`);
+
+const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+const stringOrPhrase = new RegExp(String.raw`("(?:\\.|[^"\\\n])*"|${rightToLeft.source}+(?: +${rightToLeft.source}+)*)`, "u");
+
+/**
+ * Prepares children for display. A browser reverses a sequence of right-to-left values together with its
+ * commas, so each of them gets an element that isolates it.
+ * @param {unknown[]} children
+ * @param {() => Element} create Returns an empty inline element.
+ */
+const inLogicalOrder = (children, create) => children.flatMap((child) => {
+  if (typeof child !== "string") return [child];
+  const text = showControls(child);
+  if (!rightToLeft.test(text)) return [text];
+  return text.split(stringOrPhrase).map((part) => {
+    if (!rightToLeft.test(part)) return part;
+    const isolated = create();
+    isolated.classList.add("isolated");
+    isolated.textContent = part;
+    return isolated;
+  });
+});
+
+/** Replaces the content of an element. Use it for any text that a node can supply. @param {Element} e @param {...unknown} children */
+const fill = (e, ...children) => e.replaceChildren(...inLogicalOrder(children, () => document.createElement("span")));
+
 function el(tag, attributes = {}, ...children) {
   const e = document.createElement(tag);
   for (const [k, v] of Object.entries(attributes)) {
@@ -45,7 +76,7 @@ function el(tag, attributes = {}, ...children) {
     else if (k === "style") for (const [p, x] of Object.entries(v)) e.style.setProperty(p, x);
     else if (v !== false && v !== undefined && v !== null) e.setAttribute(k, v === true ? "" : v);
   }
-  e.append(...children.filter((c) => c !== null && c !== undefined));
+  fill(e, ...children.filter((c) => c !== null && c !== undefined));
   return e;
 }
 
@@ -55,7 +86,7 @@ function svg(tag, attributes = {}, ...children) {
     if (k.startsWith("on")) e.addEventListener(k.slice(2), v);
     else e.setAttribute(k, v);
   }
-  e.append(...children);
+  e.append(...inLogicalOrder(children, () => svg("tspan")));
   return e;
 }
 
@@ -87,7 +118,7 @@ async function post(what, body = {}) {
 // say shows a text in the header, below the violation if there is one.
 function say(text, bad) {
   const violation = view?.violation && !view.search ? `violation: ${view.violation}` : "";
-  $("message").textContent = [violation, text].filter(Boolean).join("\n");
+  fill($("message"), [violation, text].filter(Boolean).join("\n"));
   $("message").className = bad || violation ? "bad" : "";
 }
 
@@ -96,14 +127,17 @@ function drawMessage() {
   else say(problem || view?.message, Boolean(problem));
 }
 
-/** Names the processes that are older than one of their files. */
+/** Names the code that is older than its files. */
 function drawOutdated() {
   const nodes = view.nodes.filter((n) => n.changed);
   const files = [...new Set(nodes.map((n) => n.changed))].join(", "), names = nodes.map((n) => n.name).join(", ");
-  $("outdated").hidden = nodes.length === 0;
-  $("outdated").firstChild.textContent = nodes.length === 1
-    ? `The process of ${names} is older than ${files}, so its results may come from the old code.`
-    : `The processes of ${names} are older than ${files}, so their results may come from the old code.`;
+  const notices = [];
+  if (view.changed) notices.push(`${view.changed} has changed, but all steps use its old text. To load it, start the debugger again.`);
+  if (nodes.length === 1) notices.push(`The process of ${names} is older than ${files}, so its results may come from the old code.`);
+  if (nodes.length > 1) notices.push(`The processes of ${names} are older than ${files}, so their results may come from the old code.`);
+  $("outdated").hidden = notices.length === 0;
+  $("outdated").lastChild.hidden = nodes.length === 0;
+  fill($("outdated").firstChild, notices.join(" "));
 }
 
 // refresh gets what is new, one request at a time, and has ended when it is shown.
@@ -142,9 +176,12 @@ async function renew() {
   }
 }
 
+/** @param {string} text @param {string} other */
+const marked = (text, other) => el("dd", {},
+  ...markChanges(text, other).map((part) => (typeof part === "string" ? part : el("mark", {}, part.textContent))));
+
 /** Lists both results of a step, and marks their differences. @param {{before: string, now: string}} d */
-const bothResults = (d) => el("dl", {},
-  el("dt", {}, "before"), el("dd", {}, ...markChanges(d.before, d.now)), el("dt", {}, "now"), el("dd", {}, ...markChanges(d.now, d.before)));
+const bothResults = (d) => el("dl", {}, el("dt", {}, "before"), marked(d.before, d.now), el("dt", {}, "now"), marked(d.now, d.before));
 
 /** Reports a step that the last request repeated with another result. */
 function drawDifference() {

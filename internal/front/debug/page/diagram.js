@@ -120,7 +120,7 @@ let described = 0; // counts what is shown in the detail: an answer that comes l
 function detail(title, make) {
   described++;
   $("detail").classList.remove("wide");
-  $("detail-title").textContent = title;
+  fill($("detail-title"), title);
   $("detail-body").replaceChildren(...make());
 }
 
