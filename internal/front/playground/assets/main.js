@@ -56,9 +56,13 @@ const keep = () => {
   saveSoon();
 };
 
+// withdrawUndo removes the offer to restore a file once that would discard a later edit of it.
+let withdrawUndo = () => {};
+
 // touched is what follows a change of the program or its setting.
 const touched = () => {
   if (program.main === "") return;
+  withdrawUndo();
   search.status();
   share.leave(state());
   keep();
@@ -99,7 +103,8 @@ const instead = (next, words) => {
   save();
   const before = program.edited ? { ...state(), draft: drafts.key } : null;
   open(next);
-  if (before) say(words, "Back to your program", () => open(before));
+  if (before) mention(words, "Back to your program", () => open(before)); // it is among the drafts too
+  else unsay();
 };
 
 byId("examples").onchange = () => {
@@ -136,11 +141,18 @@ byId("file").onchange = async () => {
   if (main) instead({ main, files, elect: true }, "Opened " + Object.keys(files).join(", ") + ".");
 };
 
-// undoably changes the program's files, and offers the way back.
+// undoably changes some files, and offers to restore only those.
 const undoably = (words, change) => {
-  const before = { ...state(), draft: drafts.key, verified: false };
+  const { main, files: before } = program;
   change();
-  say(words, "Undo", () => open(before));
+  const after = program.files;
+  const names = Object.keys({ ...before, ...after }).filter((name) => before[name] !== after[name]);
+  if (names.length === 0) return mention(words);
+  say(words, "Undo", () => program.restore(main, new Map(names.map((name) => [name, before[name]]))));
+  const notice = byId("said").firstChild;
+  withdrawUndo = () => {
+    if (notice.isConnected && names.some((name) => program.files[name] !== after[name])) unsay();
+  };
 };
 byId("add").onclick = () => {
   byId("renaming").hidden = true;
@@ -195,9 +207,9 @@ byId("share").onclick = async () => {
   await share.address(state());
   try {
     await navigator.clipboard.writeText(location.href);
-    say("Link copied to the clipboard.");
+    mention("Link copied to the clipboard.");
   } catch {
-    say("Link created: copy it from the address bar.");
+    mention("Link created: copy it from the address bar.");
   }
 };
 byId("help").onclick = () => byId("helped").showModal();
@@ -263,7 +275,7 @@ window.addEventListener("hashchange", async () => {
     performance.mark("started");
     await opened;
     if (addressed && kept && Object.keys(kept.files).length > 0 && share.of(kept) !== share.of(addressed)) {
-      say("Opened the shared program.", "Back to your program", () => open(kept));
+      mention("Opened the shared program.", "Back to your program", () => open(kept));
     }
     document.body.dataset.ready = "yes";
   } catch (error) {

@@ -25,14 +25,33 @@ const later = (milliseconds, act) => {
   };
 };
 
-// say tells something in a line at the bottom of the page, with a button where something can be
-// done about it.
+let noticeTimer = 0;
+
+// unsay removes the notice.
+const unsay = () => {
+  clearInterval(noticeTimer);
+  byId("said").replaceChildren();
+};
+
+// say shows a notice until it is closed or replaced, with a button if it offers an action.
 const say = (text, title, act) => {
+  unsay();
   const place = byId("said");
-  place.replaceChildren(element("span", text));
-  if (title) place.append(button(title, () => { place.replaceChildren(); act(); }));
-  place.append(button("×", () => place.replaceChildren(), "close"));
+  place.append(element("span", text));
+  if (title) place.append(button(title, () => { unsay(); act(); }));
+  place.append(button("×", unsay, "close"));
   place.lastChild.setAttribute("aria-label", "close");
+};
+
+// mention shows a notice that the user can afford to miss. It goes away after some seconds in which
+// it is not in use and no search is running.
+const mention = (text, title, act) => {
+  say(text, title, act);
+  let seconds = title ? 8 : 4;
+  noticeTimer = setInterval(() => {
+    const isPaused = byId("said").matches(":hover, :focus-within") || document.body.classList.contains("running");
+    if (!isPaused && --seconds === 0) unsay();
+  }, 1000);
 };
 
 // download offers a text as a file.

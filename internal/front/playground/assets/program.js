@@ -15,6 +15,8 @@ class Program {
     this.electing = "";
     this.revision = 0; // of the text
     this.checked = null; // what was last known
+    this.findings = []; // of the text
+    this.doubts = []; // of the current verdict
     this.checking = null; // the promise of the check that is running
   }
 
@@ -134,6 +136,25 @@ class Program {
     return this.show(this.main);
   }
 
+  /**
+   * Gives some files their earlier texts, and leaves the others as they are.
+   * @param {string} main the main file at that time
+   * @param {Map<string, string | undefined>} texts undefined for a file that was absent or bundled
+   */
+  restore(main, texts) {
+    for (const [name, text] of texts) {
+      this.editors.get(name)?.root.remove();
+      this.editors.delete(name);
+      if (text !== undefined) this.edit(name, text);
+    }
+    const exists = (name) => this.editors.has(name) || this.shipped.has(name);
+    const wasReplaced = texts.has(main) || !exists(this.main);
+    if (wasReplaced) this.main = [main, ...this.editors.keys()].find(exists);
+    this.names = null;
+    this.revision++;
+    return this.show([...texts.keys()].find(exists) ?? this.main);
+  }
+
   touch() {
     this.revision++;
     this.tabs();
@@ -206,7 +227,20 @@ class Program {
   // found shows what is wrong.
   found(findings) {
     for (const [name, e] of this.editors) e.paint.mark(findings.filter((f) => f.place && f.place.file === name));
-    list(this, findings);
+    this.findings = findings;
+    this.listFindings();
+  }
+
+  // doubt sets the warnings of the current verdict. Some of them only a search can find.
+  doubt(warnings) {
+    const doubts = warnings.filter((w) => w.severity === "warning").map(({ severity, code, message, hint }) => ({ severity, code, message, hint }));
+    if (JSON.stringify(doubts) === JSON.stringify(this.doubts)) return;
+    this.doubts = doubts;
+    this.listFindings();
+  }
+
+  listFindings() {
+    list(this, [...this.findings, ...this.doubts.filter(({ code }) => !this.findings.some((f) => f.code === code))]);
   }
 
   // lint asks what else is odd, where nothing has changed for a while.
@@ -239,7 +273,7 @@ class Program {
     const editor = this.editors.get(this.shown);
     const finding = editor?.at(editor.area.selectionStart).find((f) => f.fixes?.length > 0);
     if (finding) this.fix(finding.fixes[0]);
-    else say("No quick fix at the cursor.");
+    else mention("No quick fix at the cursor.");
   }
 }
 

@@ -15,7 +15,7 @@ class Search {
     byId("run").onclick = () => this.run();
     byId("cancel").onclick = () => this.cancel();
     byId("execution").onchange = () => this.select(Number(byId("execution").value));
-    byId("copy").onclick = () => navigator.clipboard.writeText(byId("verdict").textContent).then(() => say("Copied."), () => say("Copy failed: the browser denied clipboard access."));
+    byId("copy").onclick = () => navigator.clipboard.writeText(byId("verdict").textContent).then(() => mention("Copied."), () => say("Copy failed: the browser denied clipboard access."));
   }
 
   get project() { return this.program.project(settings.words()); }
@@ -44,6 +44,7 @@ class Search {
     byId("progress").textContent = job?.words ?? this.ending?.text ?? "";
     byId("cancel").disabled = !job;
     document.body.classList.toggle("running", Boolean(job));
+    this.program.doubt(this.current?.verdict?.document.warnings ?? []);
     execution.offerSave();
   }
 

@@ -119,7 +119,7 @@ const settings = {
 
   // known shows the whole setting, as the engine knows it.
   known(answer) {
-    const { setting, problem, roles } = answer;
+    const { setting, problem, roles, statesDelay } = answer;
     this.last = answer;
     byId("problem").textContent = problem || "";
     byId("size").textContent = setting?.size || "";
@@ -134,6 +134,8 @@ const settings = {
     const values = { ...setting, roles, ...this.given };
     const idle = (keys) => keys.filter((key) => key !== this.typing);
     for (const key of idle([...this.sliders, ...this.numbers])) byId(key).value = this.format(values[key] || 0);
+    // A stated delay of 0 can change the verdict, so an unstated one must look different.
+    if (this.typing !== "delay" && !("delay" in values) && !statesDelay) byId("delay").value = "";
     for (const key of idle(this.lists)) byId(key).value = values[key] || "";
     for (const key of this.boxes) byId(key).checked = Boolean(problem ? values[key] : setting[key]);
     this.say();

@@ -28,6 +28,8 @@ type Checked struct {
 	Setting *Setting `json:"setting,omitempty"` // nil if the program has errors
 	Roles   string   `json:"roles,omitempty"`   // the program's roles, before the page's settings apply
 	Problem string   `json:"problem,omitempty"` // why the failure model is invalid
+	// StatesDelay means that a directive sets the delay. An unstated delay is not 0: a proof must then survive late messages.
+	StatesDelay bool `json:"statesDelay,omitempty"`
 }
 
 // Setting is the effective failure model and node list, from the page's settings and the program's
@@ -72,6 +74,7 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 		c.Files = append(c.Files, s.Name)
 	}
 	c.Findings = a.findings(program.Findings())
+	c.StatesDelay = program.Stated().Delay != nil
 	var q *molly.Question
 	resized, o, err := a.configured(ctx, program)
 	if err == nil {
