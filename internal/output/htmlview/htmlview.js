@@ -148,7 +148,9 @@
     for (const line of text.match(/[^\n]*\n|[^\n]+/g) ?? []) {
       diagram = /^ *time {2}/.test(line) && !/^ *time +\d/.test(line) || diagram && /^[ \d⋮]{4}/.test(line) && /[│╎●†┼]/.test(line);
       const row = place.appendChild(document.createElement("span"));
-      const indent = /^[ │├└─]*(@\d+ +\S+ +|(times? +[\d–]+|at (\d+|end)) {2,}(\S+ {2,})?)?([✗!] )?/.exec(line)?.[0].length ?? 0;
+      // The head of a line is its indentation, and its time and node or its label.
+      const head = /^[ │├└─]*(@\d+ +\S+ +|(times? +[\d–]+|at (\d+|end)) {2,}(\S+ {2,})?|[A-Z][a-z]+( [a-z]+)? {2,})?([✗!] )?/;
+      const indent = head.exec(line)?.[0].length ?? 0;
       row.textContent = line;
       row.className = diagram ? "" : "wrapped";
       row.style.setProperty("--indent", Math.min(40, indent + 2) + "ch");
