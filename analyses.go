@@ -335,20 +335,19 @@ func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*pro
 }
 
 // Coverage deletes each rule, premise and declaration of the protocol in turn and verifies the
-// mutants, to show that every invariant can fail. The errors are those of [Question.Verify]. If a
-// limit ends the analysis, the result is partial.
+// mutants, to show that every invariant can fail. After [Program.Choose], the mutants have the same open bounds.
+// The errors are those of [Question.Verify]. If a limit ends the analysis, the result is partial.
 func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.Result, error) {
 	if v, err := q.failedSearch(ctx); v != nil {
 		return &coverage.Result{Verdict: v, Complete: err == nil}, err
 	}
-	if q.Choice.IsLarge(ctx) {
-		o.Large = q.chosenVerdict(ctx)
+	if q.Choice != nil {
+		doubt.Settle(ctx, q.Source().Program, q.Choice)
+		written := *q.Choice
+		written.Asked.Source = q.Source().Program // it has the given settings, which the doubts depend on
+		return coverage.AnalyzeOpen(ctx, &written, q.options(), o)
 	}
-	r, err := coverage.Analyze(ctx, q.Program.Program, q.options(), o)
-	if r != nil {
-		q.shareDoubts(ctx, r.Verdict)
-	}
-	return r, err
+	return coverage.Analyze(ctx, q.Program.Program, q.options(), o)
 }
 
 // Repair searches for small edits of the protocol after which it is certified. It changes no file.

@@ -2,7 +2,9 @@ package dedalus
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"strings"
 
 	"molly/dedalus/datalog"
 	"molly/dedalus/syntax"
@@ -13,6 +15,15 @@ const WithoutKey = "without"
 
 // WithoutPrefix begins the removal of a guard in a list of definitions, as in "without 42:notin fenced".
 const WithoutPrefix = WithoutKey + " "
+
+// RejectRemoval returns an error if one of a user's definitions removes a guard. Only the flag may do that, because a
+// command without it does not name the guard in its result.
+func RejectRemoval(definitions ...string) error {
+	if slices.ContainsFunc(definitions, func(d string) bool { return strings.HasPrefix(d, WithoutPrefix) }) {
+		return errors.New("a definition cannot remove a guard; use --without with verify, prove or draw")
+	}
+	return nil
+}
 
 // removal is the difference between a program and the spec as written.
 type removal struct {

@@ -30,6 +30,9 @@ const inlineName = "program.ded"
 
 // load reads and checks the program.
 func (s source) load(ctx context.Context) (*molly.Program, error) {
+	if err := dedalus.RejectRemoval(s.Define...); err != nil {
+		return nil, err
+	}
 	switch {
 	case s.Program != "" && len(s.Files) > 0:
 		return nil, errors.New("give program or files, not both")

@@ -32,7 +32,7 @@ func addMutations(s *sdk.Server, w *worker) {
 		func(in searchInput) float64 { return in.Timeout }, coverageTool)
 }
 
-// forMutants chooses small bounds. The results of these tools have no recovery time.
+// forMutants chooses small bounds. The result of repair has no recovery time.
 var forMutants = molly.ChooseOptions{Modest: true, Recovery: decide.BriefRecovery}
 
 func repairTool(ctx context.Context, tell *progress, in repairInput) (answer, error) {
@@ -54,7 +54,7 @@ func repairTool(ctx context.Context, tell *progress, in repairInput) (answer, er
 }
 
 func coverageTool(ctx context.Context, tell *progress, in searchInput) (answer, error) {
-	q, warnings, err := in.question(ctx, tell, forMutants)
+	q, warnings, err := in.question(ctx, tell, coverage.Choosing(in.Effort))
 	if err != nil {
 		return answer{}, err
 	}

@@ -34,10 +34,10 @@ func (t *tool) coverageCommand() *cobra.Command {
 	f.register(c)
 	flags := c.Flags()
 	flags.IntVar(&f.extraRounds, "extra-rounds", coverage.DefaultExtraRounds,
-		"verify surviving mutants again with `N` more rounds (0: do not)")
+		"with EOT and EFF, verify surviving mutants again with `N` more rounds (0: do not)")
 	flags.BoolVar(&f.brief, "brief", false, "omit the annotated source")
 	flags.BoolVar(&f.verbose, "verbose", false, "list every guard that has an attack and, for a large spec, the undecided ones")
-	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "attack the guards of a large spec with twice the effort `N` of molly verify")
+	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "without EOT or EFF, divide about twice the effort `N` of molly verify among the mutants")
 	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 if a mutant fails only at larger bounds")
 	f.page.register(c, "the result")
 	return c
@@ -51,13 +51,24 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 	if err := f.page.validate(); err != nil {
 		return err
 	}
-	f.choose = modestlyUnlessLarge
+	f.choose = byVerifying(coverage.Choosing(f.effort))
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err
 	}
 	start, p := time.Now(), terminal.NewProgress(t.Stderr, 0)
-	r, limit := e.Coverage(c.Context(), coverage.Options{ExtraRounds: cmp.Or(f.extraRounds, -1), Effort: f.effort, Progress: phases(p)})
+	o := coverage.Options{ExtraRounds: cmp.Or(f.extraRounds, -1), Effort: f.effort}
+	o.Progress = func(phase string, done, total int) { phases(p)(phase, done, total) }
+	detail := text.CoverageDetail{Brief: f.brief, Verbose: f.verbose}
+	if !f.sources.json {
+		o.Interim = func(r *coverage.Result) {
+			p.End()
+			detail.Printed = text.FirstGuards(&t.Out, t.style, e.Subject(), r, f.verbose)
+			_ = t.Flush() // the rest of the output fails likewise
+			p = terminal.NewProgress(t.Stderr, 0)
+		}
+	}
+	r, limit := e.Coverage(c.Context(), o)
 	p.End()
 	if r == nil || (limit != nil && classify(limit).Code == exitInternal) {
 		return e.failed(limit)
@@ -70,7 +81,7 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 		err = wire.Encode(&t.Out, out)
 	} else {
 		e.Show(e.warnings)
-		err = text.Coverage(&t.Out, t.style, e.Subject(), r, text.CoverageDetail{Brief: f.brief, Verbose: f.verbose})
+		err = text.Coverage(&t.Out, t.style, e.Subject(), r, detail)
 	}
 	shown, cancel := process.Late(c.Context())
 	defer cancel()

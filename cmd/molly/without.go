@@ -1,6 +1,9 @@
 package main
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -8,7 +11,10 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
+	"molly/failure"
+	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/viz/view"
 )
 
 // registerWithout adds --without. Besides verify, prove and draw, the commands that their results print need it.
@@ -42,6 +48,37 @@ func (f *drawFlags) implyAttack(c *cobra.Command) error {
 		f.counterexample = true
 	}
 	return f.against.implyAsWritten(f.sources, ofViolation && f.comparesWithFix(c))
+}
+
+// failureAsWritten returns the violation of the spec as written in the scenario of a counterexample to the spec without a
+// guard, or "". Such a run is no attack on that guard.
+func (e *session) failureAsWritten(ctx context.Context, sc failure.Scenario) (string, error) {
+	if e.Datalog().Without == nil {
+		return "", nil
+	}
+	result, err := e.Against(ctx, sc, e.Program.AsWritten())
+	if errors.Is(err, view.ErrNothingViolated) {
+		return "", nil
+	} else if err != nil {
+		return "", err
+	}
+	if result.EOT > 0 && !e.Chosen { // the user's bounds exclude that failure
+		return "", nil
+	}
+	return result.Violated, nil
+}
+
+// checkAttack rejects a counterexample in whose scenario the spec as written fails too.
+func (e *session) checkAttack(ctx context.Context, sc failure.Scenario) error {
+	violated, err := e.failureAsWritten(ctx, sc)
+	if violated == "" {
+		return err
+	}
+	written := e.Subject()
+	written.Define = e.Program.AsWritten().Define
+	e.Show(e.warnings)
+	return cli.Exit(exitCounterexample, fmt.Sprintf("no attack to draw: the spec as written fails in this run too: %s\nTo see why, run: %s",
+		violated, written.Command("explain", sc)))
 }
 
 // checkNotSafety explains what to draw instead of the lineage of a safety invariant, which has no tuple in a correct run.

@@ -75,6 +75,9 @@ type Options struct {
 	// Effort limits the search, in units of work that take about one CPU second. Minimization has the
 	// same limit again.
 	Effort int
+	// Work, if set, replaces Effort as the limit of the search, and omits the searches that cannot change the verdict.
+	// That suits a caller that divides its effort among many problems.
+	Work meter.Work
 	// Modest selects, for a pass, small bounds that exercise every property instead of the largest
 	// ones. That suits a caller which searches under them repeatedly.
 	Modest bool

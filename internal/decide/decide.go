@@ -27,7 +27,7 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	}
 	o.Modest = o.Modest || o.Prompt
 	o.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
-	a, err := decideWithin(ctx, p, o, workOf(o.Effort))
+	a, err := decideWithin(ctx, p, o, cmp.Or(o.Work, workOf(o.Effort)))
 	return withheld(a), err
 }
 

@@ -61,7 +61,7 @@ func (p plan) without(unwanted ...search) plan {
 // searches returns the plan that the options select.
 func (o Options) searches() plan {
 	p := fullPlan
-	if o.Least != nil {
+	if o.Least != nil || o.Work > 0 {
 		p = verdictPlan
 	}
 	if o.NoDeepening {

@@ -7,6 +7,10 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/datalog"
+	"molly/failure"
+	"molly/internal/decide"
+	"molly/internal/decide/attack"
+	"molly/internal/decide/doubt"
 	"molly/internal/decide/mutate"
 	"molly/verify"
 )
@@ -19,14 +23,13 @@ const defaultInvariant = "default invariant"
 
 // Options configure an analysis.
 type Options struct {
-	// ExtraRounds is added to EOT and EFF to verify surviving mutants again. 0 means
+	// ExtraRounds is added to given bounds to verify surviving mutants again. 0 means
 	// DefaultExtraRounds; a negative value skips that phase.
 	ExtraRounds int
-	// Large, if set, is the verdict of a spec that is too large to verify each mutant. The analysis
-	// then only invents values and attacks the guards, in sampled runs of any length.
-	Large *verify.Verdict
-	// Effort limits the attacks on a large spec. 0 selects the default of verify.
+	// Effort limits the analysis of a spec with an open bound. 0 selects the default of verify.
 	Effort int
+	// Interim, if set, receives the result of the short searches of such a spec, if longer ones follow.
+	Interim func(*Result)
 	// Progress, if set, is called from one goroutine at a time.
 	Progress func(phase string, done, total int)
 }
@@ -35,6 +38,7 @@ type mutant struct {
 	*Mutant
 	mutation mutate.Mutation
 	program  *dedalus.Program // nil if the deletion makes the program invalid
+	target   *attack.Target   // with an open bound, until its proof is adopted
 }
 
 type analysis struct {
@@ -48,15 +52,9 @@ type analysis struct {
 	mutants  []*mutant
 }
 
-// Analyze verifies p and its mutants. Of search it reads Spec, Nodes, Outcomes, Solver and MaxFacts.
+// Analyze verifies p and its mutants under given bounds. Of search it reads Spec, Nodes, Outcomes, Solver and MaxFacts.
 // The errors are those of [verify.Verify]. If a limit ends the analysis, the result is partial.
 func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o Options) (*Result, error) {
-	if o.Large != nil {
-		r := &Result{Verdict: o.Large, TooLarge: true}
-		a := &analysis{Options: o, Result: r, ctx: ctx, source: mutate.Parse(p)}
-		defer a.markImplied()
-		return r, a.analyzeLarge(search)
-	}
 	v, err := mutate.Decide(ctx, p, search)
 	if v == nil {
 		return nil, err
@@ -67,12 +65,7 @@ func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o O
 		return a.Result, err
 	}
 	a.source = mutate.Parse(p)
-	for _, q := range p.Datalog().Invariants() {
-		a.Invariants = append(a.Invariants, Invariant{Name: q.Name})
-	}
-	if len(a.Invariants) == 0 && !v.OnlyClaims {
-		a.Invariants = []Invariant{{Name: defaultInvariant}}
-	}
+	a.listInvariants()
 	defer a.markImplied()
 	prepare := func() error { return a.prepare(search) }
 	larger := func() error { return a.verifyLarger(search) }
@@ -85,6 +78,15 @@ func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o O
 	}
 	a.Complete = true
 	return a.Result, nil
+}
+
+func (a *analysis) listInvariants() {
+	for _, q := range a.source.Program.Datalog().Invariants() {
+		a.Invariants = append(a.Invariants, Invariant{Name: q.Name})
+	}
+	if len(a.Invariants) == 0 && !a.Verdict.OnlyClaims {
+		a.Invariants = []Invariant{{Name: defaultInvariant}}
+	}
 }
 
 // prepare sets the model of the original and the limits of the mutants.
@@ -122,7 +124,11 @@ func (a *analysis) load(mutations []mutate.Mutation) error {
 		a.mutants = append(a.mutants, &mutant{Mutant: m, mutation: x})
 	}
 	err := a.each("loading mutants", a.mutants, func(m *mutant) error {
-		m.program, _ = a.source.Apply(a.ctx, m.mutation.Edits...)
+		if m.Guard != "" {
+			m.program, _ = a.source.Remove(a.ctx, m.mutation)
+		} else {
+			m.program, _ = a.source.Apply(a.ctx, m.mutation.Edits...)
+		}
 		return nil
 	})
 	a.mutants = a.filter(func(m *mutant) bool { return m.program != nil })
@@ -134,7 +140,11 @@ func (a *analysis) load(mutations []mutate.Mutation) error {
 
 func (a *analysis) verify() error {
 	return a.each("verifying mutants", a.mutants, func(m *mutant) error {
-		v, err := mutate.Check(a.ctx, m.program, a.search, mutate.Properties)
+		depth := mutate.Properties
+		if m.Guard != "" {
+			depth = mutate.Small // the table of guards can show its counterexample
+		}
+		v, err := mutate.Check(a.ctx, m.program, a.search, depth)
 		switch {
 		case v != nil && v.Kind == verify.Counterexample:
 			m.violates(m.program.Datalog(), v)
@@ -142,19 +152,47 @@ func (a *analysis) verify() error {
 			m.Reason = err.Error()
 			return err
 		default:
-			m.Status = Survives
-			for _, q := range v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
-				if slices.ContainsFunc(a.Verdict.PropertiesWith(verify.StatusHolds, verify.StatusReached), sameAs(q)) {
-					m.Status, m.Names = Disables, append(m.Names, q.Name)
-				}
-			}
-			if v.Vacuous && !a.Verdict.Vacuous && len(v.Properties) == 0 {
-				m.Status, m.Names = Disables, []string{defaultInvariant}
-			}
+			a.survives(m, v, func() {
+				o := a.search.Options
+				o.Spec.Inputs = nil
+				doubt.Settle(a.ctx, m.program, &decide.Answer{Asked: decide.Given(m.program.Datalog(), o), Verdict: v, Effort: a.Effort})
+			})
 		}
-		m.Reason = ""
 		return nil
 	})
+}
+
+// violates records a counterexample of a mutant.
+func (m *Mutant) violates(p *datalog.Program, v *verify.Verdict) {
+	found := v.Findings[0]
+	m.Status, m.Names, m.Reason = Violates, violated(p, v), ""
+	m.Spec, m.Scenario = v.Spec, found.Scenario
+	m.Rounds = slices.MinFunc(found.Violated, byTime).Time
+}
+
+func byTime(a, b verify.Violation) int { return a.Time - b.Time }
+
+// survives records the verdict of a mutant that has no counterexample. A guard is needless only if verify --without
+// passes, so its verdict needs the doubts, which settle adds. Other deletions cause doubts of their own, such as an unread relation.
+func (a *analysis) survives(m *mutant, v *verify.Verdict, settle func()) {
+	m.Status, m.Reason = Survives, ""
+	for _, q := range v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
+		if slices.ContainsFunc(a.Verdict.PropertiesWith(verify.StatusHolds, verify.StatusReached), sameAs(q)) {
+			m.Status, m.Names = Disables, append(m.Names, q.Name)
+		}
+	}
+	if v.Vacuous && !a.Verdict.Vacuous && len(v.Properties) == 0 {
+		m.Status, m.Names = Disables, []string{defaultInvariant}
+	}
+	if m.Status == Disables || m.Guard == "" {
+		return
+	}
+	settle()
+	if err := context.Cause(a.ctx); err != nil {
+		m.Status, m.Reason = Undecided, decide.DescribeLimit(err)
+	} else if why := v.Inconclusive(); why != "" {
+		m.Status, m.Reason = Undecided, "no violation was found, but "+why
+	}
 }
 
 // markImplied finds the guards whose attack would repeat another one, such as up_to_date(N) and the comparison in its rule.
@@ -178,15 +216,7 @@ func sameAs(q verify.PropertyVerdict) func(verify.PropertyVerdict) bool {
 func (a *analysis) findWitnesses() error {
 	for i := range a.Invariants {
 		q := &a.Invariants[i]
-		candidates := a.filter(func(m *mutant) bool {
-			return q.Mutant == nil && (m.Status == Violates || m.Status == ViolatesLater)
-		})
-		// Prefer known violations, then edits that change what nodes send, then premises.
-		rank := func(m *mutant) int {
-			return 8*bit(m.Status != Violates) + 4*bit(!slices.Contains(m.Names, q.Name)) +
-				2*bit(!m.mutation.Sends) + bit(m.Part != Premise)
-		}
-		slices.SortStableFunc(candidates, func(m, n *mutant) int { return rank(m) - rank(n) })
+		candidates := a.candidates(q)
 		for done, m := range candidates {
 			a.progress("finding a mutant for "+q.Name, done, len(candidates))
 			p, search := m.program, a.search
@@ -196,11 +226,7 @@ func (a *analysis) findWitnesses() error {
 			}
 			v, err := mutate.Check(a.ctx, p, search, mutate.Minimal)
 			if v != nil && v.Kind == verify.Counterexample {
-				q.Mutant = m.Mutant
-				q.Scenario = v.Findings[0].Scenario
-				if !slices.Contains(m.Names, q.Name) {
-					m.Names = append(m.Names, q.Name)
-				}
+				q.witness(m.Mutant, m.Spec, v.Findings[0].Scenario)
 				break
 			}
 			if err := mutate.Fatal(a.ctx, err); err != nil {
@@ -209,6 +235,28 @@ func (a *analysis) findWitnesses() error {
 		}
 	}
 	return nil
+}
+
+// candidates returns the mutants that may violate an invariant, unless it has one. It prefers known violations, then
+// edits that change what nodes send, then premises.
+func (a *analysis) candidates(q *Invariant) []*mutant {
+	list := a.filter(func(m *mutant) bool {
+		return q.Mutant == nil && (m.Status == Violates || m.Status == ViolatesLater)
+	})
+	rank := func(m *mutant) int {
+		return 8*bit(m.Status != Violates) + 4*bit(!slices.Contains(m.Names, q.Name)) +
+			2*bit(!m.mutation.Sends) + bit(m.Part != Premise)
+	}
+	slices.SortStableFunc(list, func(m, n *mutant) int { return rank(m) - rank(n) })
+	return list
+}
+
+// witness records a run in which a mutant violates the invariant.
+func (q *Invariant) witness(m *Mutant, spec failure.Spec, sc failure.Scenario) {
+	q.Mutant, q.Spec, q.Scenario = m, spec, sc
+	if !slices.Contains(m.Names, q.Name) {
+		m.Names = append(m.Names, q.Name)
+	}
 }
 
 func bit(b bool) int {
@@ -254,13 +302,14 @@ func (a *analysis) verifyLarger(search verify.Options) error {
 	return a.findWitnesses()
 }
 
-// violated returns the names of the invariants that a counterexample of p violates.
+// violated returns the names of the invariants that a counterexample of p violates, the earliest first.
 func violated(p *datalog.Program, v *verify.Verdict) (names []string) {
-	for _, q := range p.Invariants() {
-		if slices.ContainsFunc(v.Findings[0].Violated, func(w verify.Violation) bool {
-			return (w.Relation == p.Never) == (q.Kind == datalog.NeverProperty) && q.Has(w.Args)
-		}) {
-			names = append(names, q.Name)
+	for _, w := range slices.SortedStableFunc(slices.Values(v.Findings[0].Violated), byTime) {
+		for _, q := range p.Invariants() {
+			isOf := (w.Relation == p.Never) == (q.Kind == datalog.NeverProperty) && q.Has(w.Args)
+			if isOf && !slices.Contains(names, q.Name) {
+				names = append(names, q.Name)
+			}
 		}
 	}
 	if names == nil {

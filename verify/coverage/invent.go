@@ -102,7 +102,7 @@ func (a *analysis) witnesses(search verify.Options) (list []decide.Witness) {
 	if len(p.Claims()) == 0 {
 		return []decide.Witness{{Spec: search.Spec}}
 	}
-	if !a.TooLarge {
+	if !a.TooLarge && a.Verdict.Kind == verify.Certified {
 		for _, q := range a.Verdict.PropertiesWith(verify.StatusReached) {
 			list = append(list, decide.Witness{Claim: q.Name, Spec: search.Spec, Scenario: q.Scenario})
 		}

@@ -12,6 +12,7 @@ import (
 
 	"molly/dedalus/datalog"
 	"molly/failure"
+	"molly/internal/decide/claim"
 	"molly/internal/decide/mutate"
 	"molly/verify"
 )
@@ -36,14 +37,14 @@ type Status string
 
 // The statuses. A mutant survives if its status is one of the last four.
 const (
-	Undecided      Status = "undecided"       // a limit was exceeded, or the mutant overflows
+	Undecided      Status = "undecided"       // a limit was exceeded, the mutant overflows, or its verdict has a doubt
 	Violates       Status = "violates"        // it violates an invariant
 	Disables       Status = "disables"        // a property becomes vacuous or unreachable
 	ViolatesLater  Status = "violates-later"  // it violates an invariant only at larger bounds
 	ChangesOutcome Status = "changes-outcome" // a relation that a property reads changes
 	ChangesState   Status = "changes-state"   // only other relations change
 	Equivalent     Status = "equivalent"      // no execution changes
-	Survives       Status = "survives"        // the comparison with the original was too expensive
+	Survives       Status = "survives"        // the comparison with the original was too expensive, or a bound is open
 )
 
 // Survived reports whether the mutant is certified and no property reveals the deletion.
@@ -72,8 +73,9 @@ type Mutant struct {
 
 	// Guard is the text of the part if that is a premise, a quorum or the word stable, and Selector names it for --without.
 	Guard, Selector string
-	// Rounds is the length of the run that violates an invariant. A shorter one may exist.
-	Rounds int
+	// With the status Violates, Scenario violates the first of Names under Spec, after Rounds. A shorter run may exist.
+	Scenario failure.Scenario
+	Rounds   int
 	// Implied means that the guard only reads a relation whose own rule has a guard with an attack.
 	Implied bool
 
@@ -83,26 +85,34 @@ type Mutant struct {
 // Invariant is the evidence that an invariant can fail.
 type Invariant struct {
 	Name string
-	// Mutant violates the invariant in Scenario. It is nil if no mutant is known to.
+	// Mutant violates the invariant in Scenario, under Spec. It is nil if no mutant is known to.
 	Mutant   *Mutant
+	Spec     failure.Spec
 	Scenario failure.Scenario
 }
 
 // Result is the outcome of an analysis.
 type Result struct {
-	// Verdict is that of the original program. There are mutants only if it is certified.
-	Verdict    *verify.Verdict
+	// Verdict is that of the original program. Under given bounds, there are mutants only if it is certified.
+	Verdict *verify.Verdict
+	// OpenEOT and OpenEFF are set for a bound that the user has left open. Claim then belongs to a certified Verdict.
+	OpenEOT, OpenEFF bool
+	Claim            *claim.Claim
+
 	Mutants    []*Mutant // in source order
 	Invariants []Invariant
 	// Larger is the verdict of the original at the larger bounds, or nil if there is none.
 	Larger *verify.Verdict
 	// Complete is false if a time limit, a memory limit or an interrupt ended the analysis.
 	Complete bool
-	// TooLarge means that the mutants are only the guards, and were only sampled, so Complete is false too; see [Options.Large].
+	// TooLarge means that the mutants are only the guards, and were only sampled, so Complete is false too.
 	TooLarge bool
 	// Invented suggests missing validity properties. It does not affect [Result.Inconclusive].
 	Invented []Invention
 }
+
+// IsOpen reports whether the mutants were decided with an open bound.
+func (r *Result) IsOpen() bool { return r.OpenEOT || r.OpenEFF }
 
 // Inconclusive returns why the result does not show that every invariant can fail, or "".
 func (r *Result) Inconclusive() string {
@@ -123,6 +133,10 @@ func (r *Result) Inconclusive() string {
 	case r.failsLater():
 		return fmt.Sprintf("the spec itself fails with more rounds; verify it with --eot %d --eff %d",
 			r.Larger.Spec.EOT, r.Larger.Spec.EFF)
+	case len(names) > 0 && r.IsOpen():
+		return "no mutant was found that violates " + quoted(names)
+	case r.Verdict.Kind == verify.Unknown:
+		return "the spec itself is undecided: " + r.Verdict.Reason
 	case len(names) > 0:
 		return fmt.Sprintf("no mutant violates %s under %v", quoted(names), r.Verdict.Spec)
 	case len(vacuous) > 0:

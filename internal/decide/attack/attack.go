@@ -1,18 +1,18 @@
-// Package attack searches many mutants of a large spec for runs that violate a never invariant.
+// Package attack decides many mutants of a spec without bounds, within one limit on the work.
 //
-// An exact search of each mutant would end within the first few rounds. So the mutants get guided runs, in passes with a
-// growing share of the work, and each first tries the attacks on the others. A mutant without an attack is undecided.
+// The mutants take turns, in passes with a growing share of the work, so that the hard ones delay no others. A turn is a
+// call of [decide.Decide], or guided runs that begin with the attacks on the other mutants. Only Decide proves a mutant,
+// and a concrete run confirms each attack.
 //
 // The result depends only on the arguments, and not on the number of cores.
 package attack
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"slices"
 
-	"molly/dedalus/datalog"
-	"molly/failure"
+	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/decide/mutate"
@@ -20,182 +20,155 @@ import (
 	"molly/verify"
 )
 
-// Target is a mutant.
+// Target is a mutant. It is undecided unless it has an Attack or a Proof.
 type Target struct {
-	Program *datalog.Program
+	Source *dedalus.Program
 	// Weight is its share of the work, relative to the others. It must be positive.
 	Weight int
-	// Exact adds a short exact search, which finds the runs that need a fault in just the right round.
+	// Exact adds a short exact search in a large spec, which finds the runs that need a fault in just the right round.
 	Exact bool
-	// Attack is set once a concrete run has confirmed one.
+
+	// Attack is a counterexample in whose scenario the spec as written does not fail.
 	Attack *verify.Judged
+	// Proof is an answer that has a whole proof. Its doubts are not settled.
+	Proof *decide.Answer
+	// Err has ended the search for this target. It is an error such as an overflow.
+	Err error
 
-	run   guided.Finding // of Attack
-	tried int            // the number of attacks on other targets that it has replayed
+	loops bool // see [decide.Answer]
+	tried int  // the number of attacks on other targets that it has replayed
 }
 
-// A pass gives each target without an attack one turn.
-type pass struct {
-	part  meter.Work // it takes the remaining work divided by this; 0 means that it only replays
-	pairs bool       // see [guided.Options]
-	exact bool
+// IsDone reports whether the target needs no more turns.
+func (t *Target) IsDone() bool { return t.Attack != nil || t.Proof != nil || t.Err != nil }
+
+// Search has the state that the searches for the mutants of one spec share.
+type Search struct {
+	// Written is the answer for the spec as written. The mutants have its failure model and its open bounds.
+	Written *decide.Answer
+	// Large restricts the search to attacks on never invariants, because no mutant could be proved.
+	Large bool
+	// Effort is that of the answers, which limits the search for their doubts.
+	Effort int
+	// Left is the work that remains.
+	Left meter.Work
+	// Progress is called after each batch of turns.
+	Progress func()
+
+	// Refutation is set if the spec as written fails in the scenario of an attack. That ends the search.
+	Refutation *verify.Judged
+
+	attacks []guided.Finding // on never invariants, in the order of discovery
+	seed    uint64           // the number of passes so far
 }
 
-// The cheap passes come first, because each attack that they find serves the later ones.
-var passes = []pass{{part: 16, pairs: true}, {part: 5, pairs: true}, {part: 4, exact: true}, {part: 3}, {part: 1, pairs: true}, {}}
+// batch is the number of targets that take their turns in parallel, without seeing each other's attacks.
+const batch = 8
 
-const (
-	// batch is the number of targets that take their turns in parallel, without seeing each other's attacks.
-	batch = 8
-	// varyPart is the part of a turn for random edits of earlier attacks.
-	varyPart = 5
-	// shrinkWork shortens an attack. That also makes it more likely to fit other targets.
-	shrinkWork = meter.Second / 20
-	// longestRun limits the rounds of a guided run, and shortestRun is where an exact search begins.
-	longestRun  = 96
-	shortestRun = 4
-)
-
-type search struct {
-	model   verify.Options
-	attacks []guided.Finding // in the order of discovery
-	left    meter.Work
+// Short gives each target the brief turns that find most attacks. It fails with the context's or an internal error.
+func (s *Search) Short(ctx context.Context, targets []*Target) error {
+	return s.run(ctx, targets, s.schedule().short, nil)
 }
 
-// Search sets the attacks of some targets, under a failure model whose bounds it chooses. progress receives the work so
-// far, and the number of attacks. The error is the context's.
-func Search(ctx context.Context, targets []*Target, model verify.Options, work meter.Work, progress func(meter.Work, int)) error {
-	model.Spec.Inputs = nil
-	s := &search{model: model, left: work}
-	for i, p := range passes {
-		open := slices.DeleteFunc(slices.Clone(targets), func(t *Target) bool { return t.Attack != nil || (p.exact && !t.Exact) })
-		unit := p.unit(s.left, open)
-		s.model.Seed = model.Seed + uint64(i)
+// Long spends the remaining work on the targets that [Search.Short] has not decided, and fails like it.
+func (s *Search) Long(ctx context.Context, targets []*Target) error {
+	return s.run(ctx, targets, s.schedule().long, nil)
+}
+
+// Any is Short and Long, but ends with the first attack.
+func (s *Search) Any(ctx context.Context, targets []*Target) error {
+	found := func() bool { return slices.ContainsFunc(targets, func(t *Target) bool { return t.Attack != nil }) }
+	return s.run(ctx, targets, slices.Concat(s.schedule().short, s.schedule().long), found)
+}
+
+// run ends early if a condition, which may be nil, holds.
+func (s *Search) run(ctx context.Context, targets []*Target, passes []pass, suffices func() bool) error {
+	for _, p := range passes {
+		open := slices.DeleteFunc(slices.Clone(targets), func(t *Target) bool { return !s.hasTurn(p, t) })
+		unit := p.unit(s.Left, open)
 		for some := range slices.Chunk(open, batch) {
+			if s.Refutation != nil || (suffices != nil && suffices()) {
+				return nil
+			}
 			err := s.takeTurns(ctx, p, some, unit)
-			progress(min(work-s.left, work), len(s.attacks))
+			s.Progress()
 			if err != nil {
 				return err
 			}
 		}
+		s.seed++
 	}
 	return nil
 }
 
-// unit returns the work of a turn for each unit of weight.
-func (p pass) unit(left meter.Work, open []*Target) meter.Work {
-	var weights meter.Work
-	for _, t := range open {
-		weights += meter.Work(t.Weight)
+func (s *Search) hasTurn(p pass, t *Target) bool {
+	asked := s.Written.Asked
+	switch {
+	case t.IsDone():
+		return false
+	case p.kind == exactTurn:
+		return t.Exact
+	case p.kind == guidedTurn: // these runs choose both bounds
+		return asked.OpenEOT && asked.OpenEFF && decide.NeverNames(t.Source.Datalog()) != nil
 	}
-	if p.part == 0 || weights == 0 {
-		return 0
-	}
-	return max(left, 0) / p.part / weights
+	return true
 }
 
-func (s *search) takeTurns(ctx context.Context, p pass, targets []*Target, unit meter.Work) error {
+func (s *Search) takeTurns(ctx context.Context, p pass, targets []*Target, unit meter.Work) error {
 	spent := make([]meter.Work, len(targets))
+	refutations := make([]*verify.Judged, len(targets))
 	err := mutate.Each(len(targets), func(int) {}, func(i int) error {
 		t, counted := targets[i], meter.Counting(ctx, &spent[i])
-		if work := unit * meter.Work(t.Weight); p.exact {
-			s.solve(counted, t, work)
-		} else {
-			s.sample(counted, t, p.pairs, work)
+		s.takeTurn(counted, p, t, unit*meter.Work(t.Weight))
+		if t.Attack != nil {
+			refutations[i] = s.checkOnWritten(counted, t)
 		}
-		return context.Cause(ctx)
+		return mutate.Fatal(ctx, t.Err)
 	})
 	for i, t := range targets {
-		s.left -= spent[i]
-		isKnown := func(f guided.Finding) bool { return slices.Equal(f.Faults, t.run.Faults) }
-		if t.Attack != nil && !slices.ContainsFunc(s.attacks, isKnown) {
-			s.attacks = append(s.attacks, t.run)
+		s.Left -= spent[i]
+		if s.Refutation == nil {
+			s.Refutation = refutations[i]
+		}
+		if t.Attack != nil {
+			s.remember(t.Attack)
 		}
 	}
 	return err
 }
 
-// sample replays the new attacks on a target, and then spends some work on guided runs.
-func (s *search) sample(ctx context.Context, t *Target, pairs bool, work meter.Work) {
-	untried := s.attacks[t.tried:]
-	if work == 0 && len(untried) == 0 {
-		return
+func (s *Search) takeTurn(ctx context.Context, p pass, t *Target, work meter.Work) {
+	switch {
+	case p.kind == guidedTurn:
+		s.sample(ctx, t, p.pairs, work)
+	case work == 0:
+	case p.kind == exactTurn:
+		s.verify(ctx, t, s.problem(safetyOf(t.Source)), decide.OnlyDeepening(work))
+	default:
+		s.verify(ctx, t, s.problem(t.Source), decide.Options{Effort: s.Effort, Work: work, Recovery: decide.SkipRecovery})
 	}
-	t.tried = len(s.attacks)
-	o := guided.Options{Options: s.under(longestRun, longestRun), OpenEOT: true, OpenEFF: true, OnlyNever: true, Pairs: pairs}
-	runs, err := guided.New(t.Program, o)
-	if err != nil {
-		return
-	}
-	var found *guided.Finding
-	for i := 0; found == nil && i < len(untried) && ctx.Err() == nil; i++ {
-		found = runs.Try(ctx, untried[i])
-	}
-	if found == nil && work > 0 {
-		found = s.explore(ctx, runs, work)
-	}
-	if found == nil || found.Err != nil {
-		return
-	}
-	shrinking, end := meter.WithLimit(ctx, shrinkWork)
-	defer end()
-	s.confirm(ctx, t, runs.Shrink(shrinking, *found, nil)) // without pre and post, no run waits
 }
 
-func (s *search) explore(ctx context.Context, runs *guided.Search, work meter.Work) *guided.Finding {
-	ctx, end := meter.WithLimit(ctx, work)
-	defer end()
-	varying, endVarying := meter.WithLimit(ctx, work/varyPart)
-	defer endVarying()
-	if found := runs.Vary(varying, s.attacks); found != nil {
-		return found
-	}
-	return runs.Next(ctx)
+// problem returns the user's verification problem for another version of the spec.
+func (s *Search) problem(source *dedalus.Program) decide.Problem {
+	p := s.Written.Asked
+	p.Program, p.Source = source.Datalog(), source
+	return p
 }
 
-// solve searches all runs of a target with more and more rounds, until some work is done.
-func (s *search) solve(ctx context.Context, t *Target, work meter.Work) {
-	limited, end := meter.WithLimit(ctx, work)
-	defer end()
-	for rounds := shortestRun; work > 0 && rounds <= longestRun; rounds++ {
-		o := s.under(rounds, rounds)
-		o.Strategy, o.NoMinimize = verify.Symbolic, true
-		v, err := decide.Search(limited, decide.Given(safetyOf(t.Program), o))
-		if v != nil && v.Kind == verify.Counterexample {
-			s.confirm(ctx, t, guided.Finding{Faults: v.Findings[0].Scenario, EOT: rounds, EFF: rounds})
+// verify records the answer for a target, if that is a counterexample or a proof of all its invariants.
+func (s *Search) verify(ctx context.Context, t *Target, p decide.Problem, o decide.Options) {
+	o.AnyWitnesses = true
+	a, err := decide.Decide(ctx, p, o)
+	switch {
+	case err != nil:
+		if !errors.Is(err, meter.ErrExhausted) && ctx.Err() == nil {
+			t.Err = err
 		}
-		if err != nil || v.Kind != verify.Certified {
-			return
-		}
+	case a.Verdict.Kind == verify.Counterexample:
+		t.Attack, t.Err = s.replay(ctx, p.Program, a.Verdict.Spec, a.Verdict.Findings[0].Scenario)
+		t.loops = a.Loops
+	case a.Whole() != nil && p.Source == t.Source:
+		t.Proof = a
 	}
-}
-
-// confirm replays a finding with the ordinary evaluator.
-func (s *search) confirm(ctx context.Context, t *Target, f guided.Finding) {
-	run, err := decide.Replay(ctx, safetyOf(t.Program), s.under(f.EOT, cmp.Or(f.EFF, f.EOT)), f.Faults)
-	if err == nil && len(run.Violated) > 0 {
-		t.Attack, t.run = run, f
-	}
-}
-
-func (s *search) under(eot, eff int) verify.Options {
-	o := s.model
-	o.Spec.EOT, o.Spec.EFF, o.Spec.CrashUntil = eot, eff, 0
-	return o
-}
-
-// safetyOf returns a program with only its never invariants. Faults last to the end of an attack, so nothing can recover.
-func safetyOf(p *datalog.Program) *datalog.Program {
-	safety, _ := p.Select(decide.NeverNames(p)...) // the names are its own
-	return safety
-}
-
-// OnWritten returns the run of an attack on the spec as written if that has a violation too, and otherwise nil. It also
-// runs after an interrupt, because an attack that the spec does not stop must never count for a guard.
-func OnWritten(ctx context.Context, p *datalog.Program, model verify.Options, faults failure.Scenario) *verify.Judged {
-	run, err := decide.Replay(context.WithoutCancel(ctx), safetyOf(p), model, faults)
-	if err != nil || len(run.Violated) == 0 { // it may not offer an input of the attack
-		return nil
-	}
-	return run
 }

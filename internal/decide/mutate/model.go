@@ -82,7 +82,8 @@ type Depth int
 const (
 	AnyViolation Depth = iota // the kind of the verdict, and some counterexample
 	Properties                // the status of each property of a certified program
-	Minimal                   // a minimal counterexample
+	Small                     // a minimal counterexample, which has only its run if it needs no faults
+	Minimal                   // the whole verdict
 )
 
 // Check verifies p. The errors are those of [verify.Verify].
@@ -99,7 +100,7 @@ func Check(ctx context.Context, p *dedalus.Program, o Options, depth Depth) (*ve
 			return &verify.Verdict{Kind: verify.Counterexample, Spec: m.Spec, Findings: []verify.Finding{{Judged: *run}}}, nil
 		}
 	}
-	return m.Verify(ctx, verify.Options{Properties: depth >= Properties, Earliest: true, NoMinimize: depth < Minimal})
+	return m.Verify(ctx, verify.Options{Properties: depth >= Properties, Earliest: true, NoMinimize: depth < Small})
 }
 
 // Translate renumbers an input of another version of the program. It reports false if this version

@@ -30,6 +30,9 @@ type Constants struct{ Define *[]string }
 
 // Set implements pflag.Value.
 func (c Constants) Set(text string) error {
+	if err := dedalus.RejectRemoval(text); err != nil {
+		return err
+	}
 	*c.Define = append(*c.Define, text)
 	return nil
 }

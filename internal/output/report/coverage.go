@@ -32,7 +32,7 @@ func newCoverage(r *coverage.Result) *coverageData {
 	for _, q := range r.Invariants {
 		if m := q.Mutant; m != nil {
 			d.Summary = append(d.Summary,
-				fmt.Sprintf("%q fails without the %s (%s) under %v.", q.Name, m.Name(), m.Deleted.Pos.Short(), m.Spec))
+				fmt.Sprintf("%q fails without the %s (%s) under %v.", q.Name, m.Name(), m.Deleted.Pos.Short(), q.Spec))
 		}
 	}
 	for _, x := range r.Invented {

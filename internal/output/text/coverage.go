@@ -18,28 +18,33 @@ import (
 type CoverageDetail struct {
 	Brief   bool // omit the annotated source
 	Verbose bool // list all guards
+	// Printed has the result of [FirstGuards], if that was called.
+	Printed []*coverage.Mutant
 }
 
 // Coverage writes the result of a coverage analysis.
 func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, detail CoverageDetail) error {
 	p := &printer{Style: style, w: w}
-	if r.TooLarge && r.Verdict.Kind == verify.Counterexample { // an attack on a mutant has found it
+	if r.IsOpen() && r.Verdict.Kind == verify.Counterexample { // an attack on a mutant has found it
 		s.Spec = r.Verdict.Spec
 		p.printf("%s\nTo see why, run: %s\n", r.Verdict.Describe(s.Name()), s.Command("explain", r.Verdict.Findings[0].Scenario))
 		return p.err
 	}
 	if r.TooLarge {
-		p.largeCoverage(s, r, detail.Verbose)
+		p.largeCoverage(s, r, detail)
 		return p.err
 	}
-	if v := r.Verdict; v.Kind != verify.Certified {
+	if v := r.Verdict; v.Kind != verify.Certified && !r.IsOpen() {
 		p.printf("%s\nCoverage requires a certified spec. Run: %s\n", v.Describe(s.Name()), s.Command("verify", nil))
 		return p.err
 	}
-	if r.Verdict.Grade().Passes() {
-		p.printf("%s is certified under %v.", s.Name(), s.shown(s.Spec))
-	} else {
-		p.printf("No violation was found in %s under %v.", s.Name(), s.shown(s.Spec))
+	switch {
+	case !r.Verdict.Grade().Passes():
+		p.printf("No violation was found in %s%s.", s.Name(), s.givenBounds(r))
+	case r.IsOpen():
+		p.printf("%s.", r.Claim.Sentence(s.Name()))
+	default:
+		p.printf("%s is certified%s.", s.Name(), s.givenBounds(r))
 	}
 	if r.Complete {
 		p.printf(" Each of %s deletes one part of it.", numeral.Count(len(r.Mutants), "mutant"))
@@ -56,11 +61,11 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, detail Co
 			p.annotate(mutants)
 		}
 	}
-	p.guards(s, r, detail.Verbose)
-	p.mutants("Premises that no invariant needs", r, func(m *coverage.Mutant) bool {
+	p.guards(s, r, detail)
+	p.mutants("Premises that no invariant needs"+s.givenBounds(r), r, func(m *coverage.Mutant) bool {
 		return m.Part == coverage.Premise && m.Status.Survived()
 	})
-	p.mutants("Declarations that no invariant needs", r, func(m *coverage.Mutant) bool {
+	p.mutants("Declarations that no invariant needs"+s.givenBounds(r), r, func(m *coverage.Mutant) bool {
 		return m.Part.OfDeclaration() && m.Status.Survived()
 	})
 	if s.Spec.Restarts == 0 && slices.ContainsFunc(r.Mutants, survivesWithoutStorage) {
@@ -73,8 +78,8 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, detail Co
 	for _, q := range r.Invariants {
 		if m := q.Mutant; m != nil {
 			p.printf("  %q fails without the %s  [%s]\n", q.Name, m.Name(), m.Deleted.Pos.Short())
-			p.mutantRun(s, q.Scenario, m.Spec)
-		} else if r.Complete {
+			p.mutantRun(s, q.Scenario, q.Spec)
+		} else if r.Complete && !r.IsOpen() {
 			p.printf("  %q %s: check its rules, the inputs and the failure model\n", q.Name, p.Paint(Doubt, "holds in every mutant"))
 		} else {
 			p.printf("  %q is undecided\n", q.Name)
@@ -90,6 +95,19 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, detail Co
 		p.printf("%s: every invariant is violated by some mutant\n", p.Paint(Good, "covered"))
 	}
 	return p.err
+}
+
+// givenBounds returns the words that restrict a statement to the user's bounds, or "" if there are none.
+func (s Subject) givenBounds(r *coverage.Result) string {
+	switch {
+	case !r.IsOpen():
+		return fmt.Sprint(" under ", s.shown(s.Spec))
+	case !r.OpenEOT:
+		return fmt.Sprint(" with EOT ", s.Spec.EOT)
+	case !r.OpenEFF:
+		return fmt.Sprint(" with EFF ", s.Spec.EFF)
+	}
+	return ""
 }
 
 // inventions prints the section on invented values, if there are any.
@@ -143,11 +161,11 @@ func (p *printer) annotate(mutants []*coverage.Mutant) {
 	}
 }
 
-// mutants prints a section that lists some mutants, if there are any.
 func survivesWithoutStorage(m *coverage.Mutant) bool {
 	return (m.Part == coverage.Stable || m.Part == coverage.Sync) && m.Status.Survived()
 }
 
+// mutants prints a section that lists some mutants, if there are any.
 func (p *printer) mutants(title string, r *coverage.Result, listed func(*coverage.Mutant) bool) {
 	var lines []string
 	for _, m := range r.Mutants {
