@@ -37,7 +37,7 @@ func (t *tool) coverageCommand() *cobra.Command {
 		"with EOT and EFF, verify surviving mutants again with `N` more rounds (0: do not)")
 	flags.BoolVar(&f.brief, "brief", false, "omit the annotated source")
 	flags.BoolVar(&f.verbose, "verbose", false, "list every guard that has an attack and, for a large spec, the undecided ones")
-	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "without EOT or EFF, divide about twice the effort `N` of molly verify among the mutants")
+	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "without EOT or EFF, divide the effort `N` of molly verify among the mutants")
 	flags.BoolVar(&f.strict, "strict", false, "exit with code 3 if a mutant fails only at larger bounds")
 	f.page.register(c, "the result")
 	return c

@@ -66,7 +66,7 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 		if !o.AnyWitnesses {
 			c.known.minimizeWitnesses(ctx, min(c.budget.exact, runsPart*c.budget.left()))
 		}
-		c.seeksDeadRules = (c.turns.plan.has(coverageSearch) || o.Work > 0) && !o.Modest
+		c.seeksDeadRules = c.turns.plan.has(coverageSearch) && !o.Modest
 		c.proofWork = *c.turns.work[wholeProof]
 		c.Verdict = modest
 		if modest == nil {

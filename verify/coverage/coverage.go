@@ -152,11 +152,12 @@ func (a *analysis) verify() error {
 			m.Reason = err.Error()
 			return err
 		default:
-			a.survives(m, v, func() {
+			a.survives(m, v)
+			if m.Status == Undecided {
 				o := a.search.Options
 				o.Spec.Inputs = nil
-				doubt.Settle(a.ctx, m.program, &decide.Answer{Asked: decide.Given(m.program.Datalog(), o), Verdict: v, Effort: a.Effort})
-			})
+				m.settle(a.ctx, &decide.Answer{Asked: decide.Given(m.program.Datalog(), o), Verdict: v, Effort: a.Effort})
+			}
 		}
 		return nil
 	})
@@ -172,9 +173,9 @@ func (m *Mutant) violates(p *datalog.Program, v *verify.Verdict) {
 
 func byTime(a, b verify.Violation) int { return a.Time - b.Time }
 
-// survives records the verdict of a mutant that has no counterexample. A guard is needless only if verify --without
-// passes, so its verdict needs the doubts, which settle adds. Other deletions cause doubts of their own, such as an unread relation.
-func (a *analysis) survives(m *mutant, v *verify.Verdict, settle func()) {
+// survives records the verdict of a mutant that has no counterexample. A guard stays undecided until [mutant.settle],
+// because it is needless only if verify --without passes. Other deletions cause doubts of their own, such as an unread relation.
+func (a *analysis) survives(m *mutant, v *verify.Verdict) {
 	m.Status, m.Reason = Survives, ""
 	for _, q := range v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
 		if slices.ContainsFunc(a.Verdict.PropertiesWith(verify.StatusHolds, verify.StatusReached), sameAs(q)) {
@@ -184,14 +185,20 @@ func (a *analysis) survives(m *mutant, v *verify.Verdict, settle func()) {
 	if v.Vacuous && !a.Verdict.Vacuous && len(v.Properties) == 0 {
 		m.Status, m.Names = Disables, []string{defaultInvariant}
 	}
-	if m.Status == Disables || m.Guard == "" {
-		return
+	if m.Status == Survives && m.Guard != "" {
+		m.Status, m.Reason = Undecided, "no violation was found, but the search for doubts is unfinished"
 	}
-	settle()
-	if err := context.Cause(a.ctx); err != nil {
-		m.Status, m.Reason = Undecided, decide.DescribeLimit(err)
-	} else if why := v.Inconclusive(); why != "" {
-		m.Status, m.Reason = Undecided, "no violation was found, but "+why
+}
+
+// settle calls a guard needless if the answer for its mutant is a pass.
+func (m *mutant) settle(ctx context.Context, answer *decide.Answer) {
+	doubt.Settle(ctx, m.program, answer)
+	switch v := answer.Verdict; {
+	case ctx.Err() != nil:
+	case v.Grade().Passes():
+		m.Status, m.Reason = Survives, ""
+	default:
+		m.Reason = "no violation was found, but " + v.Inconclusive()
 	}
 }
 

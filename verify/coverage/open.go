@@ -10,7 +10,6 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/decide/attack"
-	"molly/internal/decide/doubt"
 	"molly/internal/decide/mutate"
 	"molly/verify"
 )
@@ -19,9 +18,12 @@ import (
 // is proved. A large spec has only the mutants of its guards, and only attacks on them are sought.
 
 const (
-	// The spec as written gets the effort of verify divided by writtenPart, and its mutants that effort times effortFactor.
-	writtenPart  = 4
-	effortFactor = 2
+	// writtenPart is the part of the effort for the spec as written.
+	writtenPart = 4
+	// doubtsPart is the part of the work after the short searches that the doubts about proved mutants may take first.
+	doubtsPart = 2
+	// doubtsBatch is the number of mutants whose doubts are sought in parallel.
+	doubtsBatch = 2
 	// witnessPart is the part of the mutants' work that is kept for the invariants that no attack violates.
 	witnessPart = 8
 	// clearWeight is the share of the work for a guard that makes a clear row, relative to another mutant.
@@ -42,6 +44,15 @@ func workOf(effort int) meter.Work {
 	return meter.Work(cmp.Or(effort, decide.DefaultEffort)) * meter.Second
 }
 
+// mutantsWork returns the rest of the work that verify may take. A large spec has some hundred mutants, and gets more.
+func mutantsWork(written *decide.Answer, isLarge bool, effort int) meter.Work {
+	work := workOf(effort)
+	if isLarge {
+		return 2 * work
+	}
+	return max(work*3/2-written.Verdict.Work, work)
+}
+
 // openAnalysis is the analysis of a spec with an open bound.
 type openAnalysis struct {
 	*analysis
@@ -56,7 +67,7 @@ func AnalyzeOpen(ctx context.Context, written *decide.Answer, search verify.Opti
 	r := &Result{Verdict: new(*written.Verdict), OpenEOT: asked.OpenEOT, OpenEFF: asked.OpenEFF, Claim: written.Claim()}
 	r.TooLarge = written.IsLarge(ctx)
 	a := &openAnalysis{analysis: &analysis{Options: o, Result: r, ctx: ctx, source: mutate.Parse(asked.Source)}}
-	work := effortFactor * workOf(o.Effort)
+	work := mutantsWork(written, r.TooLarge, o.Effort)
 	a.attacks = &attack.Search{Written: written, Large: r.TooLarge, Effort: o.Effort, Left: work}
 	a.attacks.Progress = func() {
 		const percent = 100
@@ -70,7 +81,9 @@ func AnalyzeOpen(ctx context.Context, written *decide.Answer, search verify.Opti
 	}
 	invent := func() error { return a.invent(search) }
 	generate := func() error { return a.generate(search) }
-	for _, phase := range []func() error{invent, generate, a.searchBriefly, a.searchLonger, a.findWitnesses} {
+	someDoubts := func() error { return a.settle(a.attacks.Left / doubtsPart) }
+	otherDoubts := func() error { return a.settle(a.attacks.Left) }
+	for _, phase := range []func() error{invent, generate, a.searchBriefly, someDoubts, a.searchLonger, a.findWitnesses, otherDoubts} {
 		if err := phase(); err != nil || r.Verdict.Kind == verify.Counterexample {
 			return r, err
 		}
@@ -126,15 +139,14 @@ func (a *openAnalysis) testsSetting(premise mutate.Span) bool {
 
 // searchBriefly finds most attacks, and reports them if a longer search follows.
 func (a *openAnalysis) searchBriefly() error {
-	if err := cmp.Or(a.attacks.Short(a.ctx, a.targets), a.adopt()); err != nil {
-		return err
-	}
+	err := a.attacks.Short(a.ctx, a.targets)
+	a.adopt()
 	isOpen := func(t *attack.Target) bool { return !t.IsDone() }
-	if a.Interim != nil && a.attacks.Refutation == nil && slices.ContainsFunc(a.targets, isOpen) {
+	if a.Interim != nil && err == nil && a.attacks.Refutation == nil && slices.ContainsFunc(a.targets, isOpen) {
 		a.markImplied()
 		a.Interim(a.Result)
 	}
-	return nil
+	return err
 }
 
 func (a *openAnalysis) searchLonger() error {
@@ -145,36 +157,57 @@ func (a *openAnalysis) searchLonger() error {
 	a.attacks.Left -= kept
 	err := a.attacks.Long(a.ctx, a.targets)
 	a.attacks.Left = max(a.attacks.Left, 0) + kept
-	return cmp.Or(err, a.adopt())
+	a.adopt()
+	return err
 }
 
 // adopt records the new results of the targets, also after an interrupt.
-func (a *openAnalysis) adopt() error {
+func (a *openAnalysis) adopt() {
 	if run := a.attacks.Refutation; run != nil {
 		a.Verdict = a.counterexample(run)
 	}
-	undecided := a.filter(func(m *mutant) bool { return m.Status == Undecided && m.target != nil })
-	var proved []*mutant
-	for _, m := range undecided {
+	for _, m := range a.filter(func(m *mutant) bool { return m.Status == Undecided && m.target != nil }) {
 		switch t := m.target; {
 		case t.Attack != nil:
 			m.violates(t.Attack.Run.Program(), a.counterexample(t.Attack))
 		case t.Err != nil:
 			m.Reason = t.Err.Error()
 		case t.Proof != nil:
-			proved = append(proved, m)
+			a.survives(m, t.Proof.Verdict)
 		case a.TooLarge:
 			m.Reason = "no attack was found"
 		default:
 			m.Reason = "no attack and no proof were found"
 		}
 	}
-	return a.each("checking the proved mutants", proved, func(m *mutant) error {
-		proof := m.target.Proof
-		m.target = nil
-		a.survives(m, proof.Verdict, func() { doubt.Settle(a.ctx, m.program, proof) })
-		return nil
-	})
+}
+
+// settle seeks the doubts about proved mutants, until it has done some work. That often takes much longer than their proofs.
+func (a *openAnalysis) settle(work meter.Work) error {
+	proved := a.filter(func(m *mutant) bool { return m.Status == Undecided && m.target != nil && m.target.Proof != nil })
+	for some := range slices.Chunk(proved, doubtsBatch) {
+		if work <= 0 {
+			break
+		}
+		spent := make([]meter.Work, len(some))
+		err := mutate.Each(len(some), func(int) {}, func(i int) error {
+			m, proof := some[i], some[i].target.Proof
+			m.target = nil
+			ctx, end := meter.WithLimit(meter.Counting(a.ctx, &spent[i]), a.attacks.Left)
+			defer end()
+			m.settle(ctx, proof)
+			return context.Cause(a.ctx)
+		})
+		for _, done := range spent {
+			work -= done
+			a.attacks.Left -= done
+		}
+		a.attacks.Progress()
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (a *openAnalysis) counterexample(run *verify.Judged) *verify.Verdict {
@@ -210,7 +243,8 @@ func (a *openAnalysis) findWitnesses() error {
 		}
 		a.attacks.Left = max(a.attacks.Left, 0) + kept
 	}
-	return a.adopt()
+	a.adopt()
+	return nil
 }
 
 // attackAlone searches the failing mutants for a violation of one invariant.

@@ -65,6 +65,10 @@ type Search struct {
 // batch is the number of targets that take their turns in parallel, without seeing each other's attacks.
 const batch = 8
 
+// usualFacts is the least size that is assumed for an evaluation of the spec as written, because a proof has none.
+// A mutant whose recursion no longer ends must reach its size limit quickly.
+const usualFacts = 30_000
+
 // Short gives each target the brief turns that find most attacks. It fails with the context's or an internal error.
 func (s *Search) Short(ctx context.Context, targets []*Target) error {
 	return s.run(ctx, targets, s.schedule().short, nil)
@@ -153,6 +157,7 @@ func (s *Search) takeTurn(ctx context.Context, p pass, t *Target, work meter.Wor
 func (s *Search) problem(source *dedalus.Program) decide.Problem {
 	p := s.Written.Asked
 	p.Program, p.Source = source.Datalog(), source
+	p.MaxFacts = mutate.LimitFacts(p.Options, verify.Size{Facts: max(s.Written.Verdict.Size.Facts, usualFacts)}).MaxFacts
 	return p
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly"
+	"molly/dedalus"
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/flagvalue"
@@ -43,6 +44,15 @@ func (r Resolver) Open(ctx context.Context, own command.Settings, common command
 	f.register(&set)
 	args, err := own.Assign(&set)
 	if err != nil {
+		return nil, err
+	}
+	definitions := slices.Clone(common.SpecDefine)
+	for _, x := range own {
+		if x.Flag == "define" && !x.Recorded { // the trace of verify --without records its guard as a definition
+			definitions = append(definitions, x.Value)
+		}
+	}
+	if err := dedalus.RejectRemoval(definitions...); err != nil {
 		return nil, err
 	}
 	fromTrace := slices.ContainsFunc(own, func(x command.Setting) bool { return x.Recorded })
