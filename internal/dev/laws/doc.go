@@ -12,6 +12,7 @@
 //   - [Causes]: each message, change and absence in a cause or figure is in the run, and a cause has all,
 //     or a closed slice.
 //   - [Attacks]: the figure of --without is true of both runs.
+//   - [Guards]: coverage agrees with verify --without on each guard, with given and with open bounds.
 //   - [Comparisons]: the deciding step of --against differs between the runs, and the fix alone changes it.
 //   - [Waits]: a stuck run stays stuck, and recovers if a confirmed wait is lifted in any turn of its loop.
 //   - [Labels]: each quorum and each number of attempts in a lineage holds in reruns of the whole spec.

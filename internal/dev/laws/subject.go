@@ -42,12 +42,12 @@ func (l loader) parse(name, text string) *syntax.File {
 	return l.parsed[name]
 }
 
-func (l loader) read(f files) (*molly.Program, error) {
+func (l loader) read(f files, define ...string) (*molly.Program, error) {
 	fs := fstest.MapFS{}
 	for name, text := range f {
 		fs[name] = &fstest.MapFile{Data: []byte(text)}
 	}
-	return molly.Sources{FS: fs, Syntax: l.parse}.Load(l.ctx, mainFile)
+	return molly.Sources{FS: fs, Syntax: l.parse, Define: define}.Load(l.ctx, mainFile)
 }
 
 func (l loader) subject(p *program) (*subject, error) {
