@@ -34,11 +34,6 @@ func OnlyRuns(effort int) Options {
 	return Options{Effort: effort, NoProof: errLarge.Error(), plan: samplingPlan}
 }
 
-// OnlyDeepening returns options that leave only iterative deepening, with some work. The answer is never a proof.
-func OnlyDeepening(work meter.Work) Options {
-	return Options{Work: work, NoProof: errLarge.Error(), plan: plan{wholeDeepening}}
-}
-
 // SkippedDeepening reports whether an answer, which may be nil, has had no bounded search.
 func (a *Answer) SkippedDeepening() bool { return a != nil && a.onlySampled }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"molly"
 	"molly/dedalus"
 	"molly/dedalus/datalog"
 	"molly/eval"
@@ -32,9 +33,14 @@ func options(t testing.TB, p *dedalus.Program) verify.Options {
 	return verify.Options{Spec: s.Spec, Nodes: s.Nodes}
 }
 
+// parse accepts all doubts. Most of these programs have some, with which no guard would be needless.
+func parse(text string) (*dedalus.Program, dedalus.Diagnostics) {
+	return dedalus.Loader{Accepted: dedalus.DoubtCodes()}.ParseString("p.ded", text)
+}
+
 func analyze(t *testing.T, text string) *coverage.Result {
 	t.Helper()
-	p, found := dedalus.ParseString("p.ded", text)
+	p, found := parse(text)
 	if p == nil {
 		t.Fatal(found)
 	}
@@ -103,6 +109,23 @@ func TestStatuses(t *testing.T) {
 	}
 }
 
+// Without the comparison, two values race for one key, so verify --without is inconclusive.
+func TestGuardWithADoubtIsUndecided(t *testing.T) {
+	p, found := dedalus.ParseString("p.ded", `// molly: eot=4 eff=2 nodes=a,b delay=0
+		persistent best(N, K) key(N);
+		item("a", 1)@1; item("a", 2)@1;
+		offer("b", K)@async :- item("a", K), K < 2;
+		best(N, K)@next :- offer(N, K);
+		never("large", N) :- best(N, K), K > 2;`)
+	if p == nil {
+		t.Fatal(found)
+	}
+	r, err := coverage.Analyze(t.Context(), p, options(t, p), coverage.Options{})
+	if err != nil || !slices.Contains(statuses(r), "premise K < 2: undecided") {
+		t.Errorf("%v, %v", statuses(r), err)
+	}
+}
+
 // The only mutant that violates "late" violates "early" first.
 func TestViolationHiddenByAnother(t *testing.T) {
 	r := analyze(t, `// molly: eot=4 eff=3 nodes=a,b
@@ -160,7 +183,7 @@ func TestAgreesWithEnumeration(t *testing.T) {
 	// The first tier starts at a seed from which every status still occurs.
 	for seed := uint64(volume.Tiered(26, 0, 0)); seed < uint64(volume.Of(40, 5000)); seed++ {
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, volume.Seed())), randprog.Options{}, 100)
-		p, _ := dedalus.ParseString("p.ded", task.Source)
+		p, _ := parse(task.Source)
 		o := verify.Options{Spec: task.Spec, Nodes: task.Nodes}
 		r, err := coverage.Analyze(t.Context(), p, o, coverage.Options{ExtraRounds: -1})
 		if err != nil {
@@ -261,5 +284,59 @@ func TestTransientIsOutcome(t *testing.T) {
 	text := strings.Join(got, "\n")
 	if !strings.Contains(text, "I == 1: changes-outcome") || strings.Contains(text, "notin done") {
 		t.Error(text)
+	}
+}
+
+// openResult analyzes a spec without bounds, and calls progress with the function that interrupts it.
+func openResult(t *testing.T, progress func(phase string, interrupt func())) (*coverage.Result, error) {
+	t.Helper()
+	p, err := molly.Sources{}.Parse(t.Context(), "p.ded", `// molly: crashes=1 restarts=1 crashable=s nodes=c,s delay=0
+		stable persistent saved;
+		persistent acked;
+		may put("c")@1..;
+		write("s", C)@async :- put(C), notin acked(C);
+		saved(S)@next, acked(C)@async :- write(S, C);
+		never("lost") :- acked(_), notin saved("s"), notin crash(_, "s", _);`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := p.Choose(t.Context(), molly.Options{}, coverage.Choosing(0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	return q.Coverage(ctx, coverage.Options{Progress: func(phase string, _, _ int) { progress(phase, cancel) }})
+}
+
+func TestOpenBounds(t *testing.T) {
+	var results []string
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
+	for _, cores := range []int{1, 8} {
+		runtime.GOMAXPROCS(cores)
+		r, err := openResult(t, func(string, func()) {})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := statuses(r)
+		if !slices.Contains(got, "stability of saved: violates") || !slices.Contains(got, "premise notin acked(C): survives") {
+			t.Error(got)
+		}
+		results = append(results, fmt.Sprint(got, r.Attacked()[0].Scenario, r.Invariants[0].Scenario))
+	}
+	if results[0] != results[1] {
+		t.Error(results)
+	}
+}
+
+func TestInterruptLeavesGuardsUndecided(t *testing.T) {
+	r, err := openResult(t, func(phase string, interrupt func()) {
+		if strings.HasPrefix(phase, "searching") {
+			interrupt()
+		}
+	})
+	isNeedless := func(m *coverage.Mutant) bool { return m.Guard != "" && m.Status.Survived() }
+	if !errors.Is(err, context.Canceled) || r.Complete || slices.ContainsFunc(r.Mutants, isNeedless) {
+		t.Errorf("%v, %v", err, statuses(r))
 	}
 }

@@ -147,9 +147,9 @@ func (s *Search) takeTurn(ctx context.Context, p pass, t *Target, work meter.Wor
 		s.sample(ctx, t, p.pairs, work)
 	case work == 0:
 	case p.kind == exactTurn:
-		s.verify(ctx, t, s.problem(safetyOf(t.Source)), decide.OnlyDeepening(work))
+		s.solve(ctx, t, work)
 	default:
-		s.verify(ctx, t, s.problem(t.Source), decide.Options{Effort: s.Effort, Work: work, Recovery: decide.SkipRecovery})
+		s.verify(ctx, t, work)
 	}
 }
 
@@ -162,9 +162,9 @@ func (s *Search) problem(source *dedalus.Program) decide.Problem {
 }
 
 // verify records the answer for a target, if that is a counterexample or a proof of all its invariants.
-func (s *Search) verify(ctx context.Context, t *Target, p decide.Problem, o decide.Options) {
-	o.AnyWitnesses = true
-	a, err := decide.Decide(ctx, p, o)
+func (s *Search) verify(ctx context.Context, t *Target, work meter.Work) {
+	p := s.problem(t.Source)
+	a, err := decide.Decide(ctx, p, decide.Options{Effort: s.Effort, Work: work, Recovery: decide.SkipRecovery, AnyWitnesses: true})
 	switch {
 	case err != nil:
 		if !errors.Is(err, meter.ErrExhausted) && ctx.Err() == nil {
@@ -173,7 +173,7 @@ func (s *Search) verify(ctx context.Context, t *Target, p decide.Problem, o deci
 	case a.Verdict.Kind == verify.Counterexample:
 		t.Attack, t.Err = s.replay(ctx, p.Program, a.Verdict.Spec, a.Verdict.Findings[0].Scenario)
 		t.loops = a.Loops
-	case a.Whole() != nil && p.Source == t.Source:
+	case a.Whole() != nil:
 		t.Proof = a
 	}
 }

@@ -6,7 +6,7 @@ type turnKind int
 
 const (
 	guidedTurn turnKind = iota // guided runs, for the never invariants
-	exactTurn                  // iterative deepening, for the never invariants
+	exactTurn                  // short exact searches, for the never invariants
 	wholeTurn                  // the searches of verify
 )
 

@@ -17,8 +17,9 @@ const (
 	varyPart = 5
 	// shrinkWork shortens an attack. That also makes it more likely to fit other targets.
 	shrinkWork = meter.Second / 20
-	// longestRun limits the rounds of a guided run.
-	longestRun = 96
+	// longestRun limits the rounds of a guided run, and shortestRun is where an exact search begins.
+	longestRun  = 96
+	shortestRun = 4
 )
 
 // sample replays the new attacks on a target, and then spends some work on guided runs.
@@ -61,6 +62,25 @@ func (s *Search) explore(ctx context.Context, runs *guided.Search, work meter.Wo
 		return found
 	}
 	return runs.Next(ctx)
+}
+
+// solve searches all runs of a target with more and more rounds, until some work is done. Unlike [Search.verify], it
+// spends nothing on a proof, on random runs or on minimization.
+func (s *Search) solve(ctx context.Context, t *Target, work meter.Work) {
+	limited, end := meter.WithLimit(ctx, work)
+	defer end()
+	safety, o := safetyOf(t.Source).Datalog(), s.Written.Asked.Options
+	o.Strategy, o.NoMinimize = verify.Symbolic, true
+	for rounds := shortestRun; rounds <= longestRun; rounds++ {
+		o.Spec.EOT, o.Spec.EFF, o.Spec.Inputs = rounds, rounds, nil
+		v, err := decide.Search(limited, decide.Given(safety, o))
+		if v != nil && v.Kind == verify.Counterexample {
+			t.Attack, _ = s.replay(ctx, safety, o.Spec, v.Findings[0].Scenario) // a later turn can find another run
+		}
+		if err != nil || v.Kind != verify.Certified {
+			return
+		}
+	}
 }
 
 // remember offers a new attack on a never invariant to the later turns.
