@@ -71,7 +71,7 @@ func searchGiven(turns context.Context, problem *setup, known *findings, status 
 			minimizing.Store(true)
 		}
 		if e.Kind == verify.Grounding {
-			known.ahead = e.Ahead
+			known.expect(e.Ahead)
 		}
 		if problem.Options.Progress != nil {
 			problem.Options.Progress(e)

@@ -133,7 +133,7 @@ func TestOutlineOfAStuckRun(t *testing.T) {
 	outline.Of(pendingStory(t.Context(), t, outrunning)).Write(page)
 	for _, want := range []string{
 		"Stuck, waiting since round 1: pending at c", "8  s  floor: 7; on ask(K=2) from c",
-		"Repeats every 3 rounds: ask c→s", "! 11  s  no grant → c: needs ask (3) > floor (7)", "evidence, not a fix",
+		"Repeats every 3 rounds: ask c→s", "! 11  s  no grant → c: has floor(K=7)", "evidence, not a fix",
 	} {
 		if !strings.Contains(page.String(), want) {
 			t.Errorf("the outline lacks %q:\n%s", want, page)

@@ -152,7 +152,7 @@ func (a *Attempt) Document() wire.Prove {
 	out := wire.NewProve(a.Question.Datalog(), p.Result, p.Minimized, p.ShowInvariant)
 	out.Warnings, out.Elapsed = wire.Diagnostics(a.Warnings), wire.Seconds(p.Elapsed)
 	program, subject := a.Question.Datalog(), a.Question.Subject()
-	out.Without = (*wire.RemovedGuard)(program.Without)
+	out.Without = wire.NewRemovedGuard(program.Without)
 	if p.Verdict == prove.Proved && len(p.Doubts) == 0 {
 		out.Claim = verification.Claim(subject, claim.OfProof(program, p.Result, claim.Part{}))
 	} else if out.Proved != nil {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"molly"
 	"molly/dedalus/datalog"
@@ -71,9 +70,7 @@ func (r *recordedRun) explain(ctx context.Context, w *node.World, tuple string, 
 	if err != nil {
 		return err
 	}
-	var answer strings.Builder
-	_ = text.Explanation(&answer, r.question.Subject(), graph, nil, false, provenance.TextOptions{Depth: whyDepth}) // a Builder cannot fail
-	_, err = io.WriteString(out, strings.Replace(answer.String(), "use --full to see all", "ask about one of its tuples to see more", 1))
+	_, err = io.WriteString(out, text.Brief(graph, provenance.TextOptions{Depth: whyDepth}, "ask about one of its tuples to see more"))
 	return err
 }
 

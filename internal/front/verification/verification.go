@@ -132,7 +132,7 @@ func (r Result) claim() *claim.Claim {
 func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out := wire.NewVerify(r.Question.Datalog(), r.Verdict, r.Options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
 	out.Warnings, out.Elapsed = wire.Diagnostics(r.Warnings), wire.Seconds(r.Elapsed)
-	out.Without = (*wire.RemovedGuard)(r.Question.Datalog().Without)
+	out.Without = wire.NewRemovedGuard(r.Question.Datalog().Without)
 	out.Cause, out.Outlook = wire.NewCause(why.Cause), wire.NewOutlook(why.Outlook)
 	subject := r.Question.Subject()
 	out.Chosen = Reach(subject, r.Choice)

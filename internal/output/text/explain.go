@@ -35,7 +35,7 @@ func (s Style) Explanation(w io.Writer, subject Subject, graph *cause.Explanatio
 			}
 			p.printf("%s\n%s\n", p.Paint(Title, "Cause"), indent(p.cause(graph.Cause)))
 		}
-		p.printf("%s", brief(graph, o))
+		p.printf("%s", Brief(graph, o, "use --full to see all"))
 	}
 	if len(graph.Roots) == 0 {
 		p.printf("This run has no violation. To explain a tuple, name it, such as 'log(\"b\", _)@%d'.\n", subject.Spec.EOT)
@@ -43,8 +43,8 @@ func (s Style) Explanation(w io.Writer, subject Subject, graph *cause.Explanatio
 	return p.err
 }
 
-// brief prints an explanation in about briefLines lines.
-func brief(graph *cause.Explanation, o provenance.TextOptions) string {
+// Brief writes an explanation in about briefLines lines. If it omits a part, it ends with the advice on how to see more.
+func Brief(graph *cause.Explanation, o provenance.TextOptions, advice string) string {
 	if len(graph.Nodes) <= briefNodes {
 		if text := graph.Text(o); strings.Count(text, "\n") <= briefLines {
 			return text
@@ -53,12 +53,12 @@ func brief(graph *cause.Explanation, o provenance.TextOptions) string {
 	reason := graph.Reason()
 	text, all := reason.Brief(briefLines, o, graph.Cause.Affected())
 	if all {
-		return text + "\nShowing one explanation; use --full to see all.\n"
+		return text + "\nShowing one explanation; " + advice + ".\n"
 	}
 	if graph.Cause == nil {
 		text = lostMessages(reason) + text
 	}
-	return text + "\nShowing part of one explanation; use --full to see all.\n"
+	return text + "\nShowing part of one explanation; " + advice + ".\n"
 }
 
 // lostMessages lists the losses behind the roots of a reason.

@@ -1,5 +1,7 @@
 package wire
 
+import "molly/dedalus/datalog"
+
 // Against is the result of replaying a counterexample on a fixed spec.
 type Against struct {
 	// the name of the fixed spec
@@ -28,8 +30,15 @@ type Against struct {
 
 // RemovedGuard is the guard that --without has removed.
 type RemovedGuard struct {
-	Text   string `json:"text"` // its source text
-	Plain  string `json:"-"`
+	Text   string `json:"text"`             // its source text
 	Line   int    `json:"line"`             // the line on which it begins
 	Quorum bool   `json:"quorum,omitempty"` // it is a quorum, which was only lowered by one
+}
+
+// NewRemovedGuard converts a guard, which may be nil.
+func NewRemovedGuard(g *datalog.RemovedGuard) *RemovedGuard {
+	if g == nil {
+		return nil
+	}
+	return &RemovedGuard{Text: g.Text, Line: g.Line, Quorum: g.Quorum}
 }

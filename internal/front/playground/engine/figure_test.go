@@ -30,7 +30,7 @@ func TestLineageOfPass(t *testing.T) {
 	var e Engine
 	free := Execution{Main: "relay.ded", Files: readme}
 	x := call[Executed](t, &e, "run", free)
-	for _, want := range []string{"Goal: log(hello) at b", `data-label="log(&#34;b&#34;, &#34;hello&#34;)@2"`, "Proved: the protocol recovers within 1 round", "The drawn steps suffice"} {
+	for _, want := range []string{"Goal at b: log(hello)", `data-label="log(&#34;b&#34;, &#34;hello&#34;)@2"`, "Proved: the protocol recovers within 1 round", "The drawn steps suffice"} {
 		if !strings.Contains(strings.ReplaceAll(x.Lineage, "\u00a0", " "), want) {
 			t.Errorf("the lineage lacks %q:\n%s", want, x.Lineage)
 		}
