@@ -96,14 +96,14 @@ func (m model) limits() (list []condition) {
 		}
 	}
 	add(m.NoLoss && !m.Async, `no (message )?loss`)
-	add(m.Reliable, `reliable`)
+	add(m.Reliable, `reliable|any delay (and reordering )?of messages`)
 	add(m.FIFO, `(?i)fifo`)
 	add(m.Delay > 0, matching(`delay\D*%d\b`, m.Delay))
 	add(m.MaxFaults > 0, matching(`faults ≤ %d\b|\b%[1]d faults?\b`, m.MaxFaults))
-	add(m.Lossy != "", `lossy \S+->`)
-	add(m.Crashes > 0 && m.Crashable != "", `crashable \S`)
-	add(m.Crashes > 0 && m.CrashUntil > 0, matching(`(crash-until|after time) %d\b`, m.CrashUntil))
-	add(m.Pauses > 0 && m.Pausable != "", `pausable \S`)
+	add(m.Lossy != "", `(lossy|restricted to the links) \S+->`)
+	add(m.Crashes > 0 && m.Crashable != "", `(crashable|at most \d+ crash(es)? of) \S`)
+	add(m.Crashes > 0 && m.CrashUntil > 0, matching(`(crash-until|after time|up to round) %d\b`, m.CrashUntil))
+	add(m.Pauses > 0 && m.Pausable != "", `(pausable|(at most \d+|any number of) pauses? of) \S`)
 	return list
 }
 
