@@ -16,7 +16,6 @@ import (
 
 	"molly/docs"
 	"molly/internal/dev/tier"
-	"molly/internal/dev/volume"
 	"molly/internal/dev/workclock"
 	"molly/protocols"
 )
@@ -41,11 +40,14 @@ got("b")@async :- want("a");
 pre("b") :- want(_);
 post(N) :- got(N);`
 	s := session(t, bounded, nil)
-	for _, tool := range volume.Sample(2, []string{"repair", "coverage"}) {
-		text, _, wrong := call(t, s, tool, map[string]any{"program": program})
-		if !wrong || !strings.Contains(text, "no bounds could be chosen") {
-			t.Errorf("%s: %v\n%s", tool, wrong, text)
-		}
+	text, _, wrong := call(t, s, "repair", map[string]any{"program": program})
+	if !wrong || !strings.Contains(text, "no bounds could be chosen") {
+		t.Errorf("repair: %v\n%s", wrong, text)
+	}
+	// Coverage chooses no bounds.
+	text, _, wrong = call(t, s, "coverage", map[string]any{"program": program})
+	if wrong || !strings.Contains(text, "inconclusive: the spec itself is undecided") {
+		t.Errorf("coverage: %v\n%s", wrong, text)
 	}
 }
 

@@ -33,7 +33,7 @@ func (o *Outlined) CheckAttack(ctx context.Context) []Problem {
 			c.report("false keeping", "%s", c.line(s))
 		}
 	}
-	namesGuard := func(it scene.Item) bool { return strings.Contains(it.Title, told.Run.Program().Without.Text) }
+	namesGuard := func(it scene.Item) bool { return strings.Contains(it.Title, told.Run.Program().Without.Plain) }
 	if !slices.ContainsFunc(o.Figure.Items, namesGuard) {
 		c.report("unnamed guard", "%s", told.Run.Program().Without)
 	}

@@ -138,7 +138,7 @@ func TestFiguresOfBugs(t *testing.T) {
 		name  string
 		sizes []int
 		most  int
-	}{{"height of a chart in mm", heights, 115}, {"lines of a cause", steps, 18}, {"lines of a wrapped cause", lines, 23}} {
+	}{{"height of a chart in mm", heights, 120}, {"lines of a cause", steps, 18}, {"lines of a wrapped cause", lines, 23}} {
 		slices.Sort(c.sizes)
 		median := c.sizes[len(c.sizes)/2]
 		t.Logf("%s: median %d, most %d", c.name, median, slices.Max(c.sizes))

@@ -66,8 +66,8 @@ func TestCauseOmitsExchangesThatOnlyShareALink(t *testing.T) {
 func TestLivelockIsExplainedOverAPeriod(t *testing.T) {
 	tier.Slow(t, "follows growing runs")
 	for _, c := range []struct{ spec, faults, lineage string }{
-		{"starved", "", "has touched|!needs acquire"},
-		{"redeliver", "omit=w:d:3", "no receipt|mark (1)"},
+		{"starved", "", "no idle: has newest|!needs acquire"},
+		{"redeliver", "omit=w:d:3", "no receipt|has mark(J=1)"},
 	} {
 		var first []string
 		for eot := 30; eot <= 36; eot++ {

@@ -185,5 +185,5 @@ func TestSharedPrefixIsOmitted(t *testing.T) {
 	tier.Slow(t, "measures two long routes")
 	outcome := drawnOutcome(t, "standby", `replied("c")`, 18)
 	checkOutcome(t, outcome)
-	checkText(t, visibleText(figure.Figure{Scene: outcome.Lineage}), "(b) If l1 crashes|before round 6 as in (a)|Resent if lost: ")
+	checkText(t, visibleText(figure.Figure{Scene: outcome.Lineage}), "(b) If leader l1 crashes|Rounds 1–5 as in (a)|Resent if lost: ")
 }
