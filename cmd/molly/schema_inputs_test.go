@@ -233,6 +233,13 @@ post(N) :- got(N);`,
 
 // unusual lists commands that print optional keys.
 const unusual = `
+count delivery/simple --accept-doubt unread --json
+hazard delivery/simple --accept-doubt unread --json
+test delivery/simple --accept-doubt unread --json
+repair delivery/simple --accept-doubt unread --json
+coverage delivery/redun --accept-doubt unread --json
+verify delivery/redun --accept-doubt unread --certificate accepted.cert --json
+check-certificate accepted.cert delivery/redun --accept-doubt unread --json
 verify consensus/raft --without 89:count --eot 2 --eff 1 --json
 prove consensus/raft --without 89:count --json
 verify only-safe.ded --effort 1 --json

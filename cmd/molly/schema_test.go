@@ -246,6 +246,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	j.encode(t, "prove", wire.Prove{
 		Schema: wire.Schema, Verdict: "unknown", Spec: spec, Warnings: []wire.Diagnostic{},
 		Fragile: fragile, NoLemmas: "the program reads localtime", UpperBounds: true, ProvedRecovery: new(4),
+		SampledDoubts: []string{"key-conflict"},
 	})
 	j.encode(t, "verify", wire.Verify{
 		Schema: wire.Schema, Verdict: "counterexample", Spec: wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"}),
@@ -277,6 +278,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	j.encode(t, "verify", wire.Verify{
 		Schema: wire.Schema, Verdict: "certified", Spec: spec, Scenarios: "1", Combinations: "1", JudgedAt: "every time",
 		Warnings: []wire.Diagnostic{}, Margin: fragile, Further: &wire.Reach{Answer: "proved", Claim: &wire.Claim{Conditions: []string{"the cap term=2"}}},
+		SampledDoubts: []string{"key-conflict"},
 	})
 	j.encode(t, "live", nodejson.Live{
 		Schema: wire.Schema, Verdict: "failed", Search: &nodejson.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &nodejson.LiveQuantiles{}, Assertions: map[string]bool{"a": true}, Untried: []string{"kill"},

@@ -124,5 +124,5 @@ func TestCertifiedSpecShowsWitness(t *testing.T) {
 	})(document.getElementById("examples"))`)
 	v.click("#verify")
 	v.verified("certified")
-	v.Wait(`document.querySelector("#view-lineage svg")?.textContent.includes("Goal: “a written value is cached”")`)
+	v.Wait(`document.querySelector("#view-lineage svg")?.textContent.includes("Goal “a written value is cached”")`)
 }
